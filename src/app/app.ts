@@ -202,7 +202,8 @@ function keepStoreCurrent(
   services: Pick<AppServices, 'player' | 'store' | 'sqlRunner' | 'ownStatement'>,
 ): void {
   const { player, store, sqlRunner, ownStatement } = services;
-  // Finding a reply replays the run, which would stall an incident, and its screen has no console.
+  // The operators' screens have no console, and finding a reply replays the run, which would stall
+  // an incident's fast playback.
   feed.onRefresh(() => showsOperationsScreen(store) || sqlRunner.refresh());
   feed.onRefresh(() => focusStatusGroup(player, store, ownStatement));
   store.subscribe(({ tab }, before) => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 import type { AppServices } from '../app.ts';
-import { openScenario } from './scenario-description.ts';
+import { openScenario } from './open-scenario.ts';
 
 describe('leaving a run', () => {
   it.each<[string, (app: AppServices) => unknown]>([

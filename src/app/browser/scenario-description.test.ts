@@ -6,7 +6,7 @@ import type { Scenario } from '../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
-import { openScenario } from './scenario-description.ts';
+import { openScenario } from './open-scenario.ts';
 
 const LOSSY = findPreset('lossy')!;
 const CUSTOM = { ...DEFAULT_RUN.scenario, says: 'Homework 3: <b>kill</b> two nodes.' };

@@ -1,6 +1,6 @@
 import { deepEqual } from '../../base/json-values.ts';
 import { HOME_PRESET } from '../../scenario/home-run.ts';
-import { findPresetRun, opensAtResult } from '../../scenario/preset-run.ts';
+import { findPresetRun } from '../../scenario/preset-run.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { Scenario } from '../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
@@ -44,24 +44,9 @@ export function showScenarioDescription(
   store.getState().setDescribedScenario(!hasOwnText && (isCustom || isStart) ? scenario : null);
 }
 
+/** Hides the description when the run switches to another scenario or its settings change. */
 export function hideStaleDescription(player: RunPlayer, store: AppStore): void {
   const { describedScenario, setDescribedScenario } = store.getState();
   if (describedScenario !== null && describedScenario !== player.run().scenario)
     setDescribedScenario(null);
-}
-
-/**
- * Opens a preset scenario as a new run. A scripted preset uses its own seed and start position, and
- * any other preset keeps the current seed. Playback continues, unless it would leave the moment that a
- * demonstration is about. Does nothing if the ID is unknown.
- */
-export function openScenario(player: RunPlayer, store: AppStore, id: string): void {
-  const opening = findPresetRun(id);
-  if (opening === undefined) return;
-  const { run, at } = opening;
-  const { seed } = player.run();
-  const open = () => player.open(run.interventions.length > 0 ? run : { ...run, seed }, at);
-  if (opensAtResult(id)) open();
-  else player.keepPlayingAcross(open);
-  store.getState().setDescribedScenario(run.scenario);
 }

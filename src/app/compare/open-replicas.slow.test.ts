@@ -9,7 +9,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, seconds } from '../../sim/engine/time.ts';
 import { buildReplicaView } from '../../sim/mysql/replica-view.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
-import { openScenario } from '../browser/scenario-description.ts';
+import { openScenario } from '../browser/open-scenario.ts';
 import { databaseSizeOf } from '../run/database-size.ts';
 import { HOME_FRAGMENT } from '../url/fragment.ts';
 import { hasNoWriteToFollow } from './followed-write.ts';

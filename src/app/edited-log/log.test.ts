@@ -4,7 +4,7 @@ import { setGroupCount, toggleCopy } from '../../analysis/edited-log/edits.ts';
 import { recoverLog } from '../../analysis/edited-log/recover.ts';
 import { logContent } from '../../lessons/edited-log/log-content.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
-import { openScenario } from '../browser/scenario-description.ts';
+import { openScenario } from '../browser/open-scenario.ts';
 import { openLesson } from '../lessons/lesson.testkit.ts';
 import { formatRoute, parseRoute } from '../url/route.ts';
 

@@ -4,18 +4,16 @@
  */
 
 import { deepEqual } from '../../base/json-values.ts';
-import { isSameLesson } from '../../lessons/course/outline.ts';
-import { isStoryPart, storyPlace } from '../../lessons/course/story-place.ts';
-import type { LessonName } from '../../lessons/names.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Driver } from '../director/driver.ts';
 import { isLessonScreen, SANDBOX_SCREEN, type Screen } from '../store/navigation/screen.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
-import type { Lesson, LessonPlace, LessonProgress, StepBarModel } from './lesson.ts';
+import type { Lesson, LessonProgress, StepBarModel } from './lesson.ts';
 import { LogLesson } from './log-lesson.ts';
 import { PracticeLesson } from './practice-lesson.ts';
 import { type LessonDeps, QuestionLesson } from './question-lesson.ts';
 import type { SizeSwitcher } from './size-switcher.ts';
+import { sequelOf, stepBarOf } from './step-bar.ts';
 import { suspendSteppingElsewhere } from './suspend-stepping.ts';
 import { YourWriteLesson } from './your-write-lesson.ts';
 
@@ -119,42 +117,5 @@ export class LessonPlayer {
     const bar = place ? stepBarOf(place, this.#deps) : null;
     if (!deepEqual(bar, this.#bar)) this.#bar = bar;
     return this.#bar;
-  };
-}
-
-interface Sequel {
-  readonly label: string;
-  open(): void | Promise<void>;
-}
-
-function labelBetween(from: LessonName, to: LessonName): string {
-  if (isSameLesson(from, to)) return 'Next step';
-  if (isStoryPart(to)) return isStoryPart(from) ? 'Next part' : 'Back to the story';
-  if (to === 'own') return 'Try your own';
-  return to === 'answers' ? 'Finish' : 'Next lesson';
-}
-
-/** Returns what the main button does at the end of the open lesson. */
-function sequelOf({ questions, practice, store }: LessonDeps): Sequel {
-  if (practice.current()) return { label: 'Try another', open: () => practice.tryAnother() };
-  const { lesson, openCourse } = store.getState();
-  const next = questions.adjacent(1);
-  return next
-    ? { label: labelBetween(lesson, next), open: () => questions.openAdjacent(1) }
-    : { label: 'Choose a lesson', open: () => openCourse() };
-}
-
-function stepBarOf({ nextLabel, ...place }: LessonPlace, deps: LessonDeps): StepBarModel {
-  const staysInChapter = (direction: 1 | -1): boolean => {
-    const adjacent = deps.questions.adjacent(direction);
-    return adjacent !== null && isSameLesson(deps.store.getState().lesson, adjacent);
-  };
-  const story = storyPlace(deps.store.getState().lesson, place.index, place.steps.length);
-  return {
-    ...place,
-    story,
-    mainLabel: nextLabel ?? sequelOf(deps).label,
-    leadsOn: nextLabel === null && !staysInChapter(1) && !deps.practice.current(),
-    canGoBack: place.canGoBack || staysInChapter(-1),
   };
 }

@@ -14,7 +14,7 @@ import { isControlPlaneUp } from '../../status/components/services.ts';
 import { formatSpan } from '../../text/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { currentWorkload } from '../run/workload.ts';
-import { answerOffers } from './answers/answer-act.ts';
+import { answerOffers } from './answers/answer-caption.ts';
 import { hasShownConsequence } from './answers/emphasis.ts';
 import { findLatestAct } from './answers/latest-act.ts';
 import { automaticRepairAside, backupOrRepairAside, lostWordAside } from './captions/asides.ts';

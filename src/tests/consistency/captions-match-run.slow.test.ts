@@ -1,7 +1,7 @@
 /** The words for situations in which a caption once contradicted the run. `sequences` searches for more. */
 import { describe, expect, it } from 'vitest';
 import { createTestApp } from '../../app/app.testkit.ts';
-import { openScenario } from '../../app/browser/scenario-description.ts';
+import { openScenario } from '../../app/browser/open-scenario.ts';
 import { FrameReader, NO_CHOICES } from '../../app/cluster/frame-reader.ts';
 import { SandboxPresenter } from '../../app/sandbox/sandbox-presenter.ts';
 import { driveSandbox, withoutCrash } from '../../app/sandbox/stepping.testkit.ts';

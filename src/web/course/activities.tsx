@@ -7,14 +7,36 @@ import styles from './course.module.css';
 import { LessonLink } from './lesson-link.tsx';
 import { QuestionGlyph } from './question-glyph.tsx';
 
+interface Activity {
+  readonly name: LessonName;
+  readonly icon: QuestionIcon;
+  readonly title: string;
+  readonly detail: string;
+}
+
+const AFTER_THE_STORY: readonly Activity[] = [
+  {
+    name: 'incidents',
+    icon: 'writer',
+    title: 'Solve an incident',
+    detail: 'See how applications fail on Aurora.',
+  },
+  {
+    name: 'own',
+    icon: 'own',
+    title: 'Run your own SQL',
+    detail: 'Create tables, and kill any machine.',
+  },
+  {
+    name: 'vdl',
+    icon: 'log',
+    title: 'Learn the papers’ terms',
+    detail: 'See the SCL, VCL and VDL in a log.',
+  },
+];
+
 export function AfterTheStory() {
   const page = usePage();
-  const activity = (name: LessonName, icon: QuestionIcon, title: string, detail: string) => (
-    <LessonLink lesson={courseLink(page, name)}>
-      <QuestionGlyph name={icon} />
-      <b>{title}</b> {detail}
-    </LessonLink>
-  );
   const terabyte = {
     title: 'Try a 1 TB database',
     fragment: TERABYTE_FRAGMENT,
@@ -28,14 +50,12 @@ export function AfterTheStory() {
           <QuestionGlyph name="row" />
           <b>{terabyte.title}</b> Watch 48 nodes share the data.
         </LessonLink>
-        {activity(
-          'incidents',
-          'writer',
-          'Solve an incident',
-          'See how applications fail on Aurora.',
-        )}
-        {activity('own', 'own', 'Run your own SQL', 'Create tables, and kill any machine.')}
-        {activity('vdl', 'log', 'Learn the papers’ terms', 'See the SCL, VCL and VDL in a log.')}
+        {AFTER_THE_STORY.map(({ name, icon, title, detail }) => (
+          <LessonLink key={name} lesson={courseLink(page, name)}>
+            <QuestionGlyph name={icon} />
+            <b>{title}</b> {detail}
+          </LessonLink>
+        ))}
       </div>
     </section>
   );

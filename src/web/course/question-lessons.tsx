@@ -42,19 +42,30 @@ export function QuestionLessons({ name }: { readonly name: LessonName }) {
   const page = usePage();
   const { questions, sizes, headerActions } = page;
   if (useIsEmbedded()) return null;
-  const link = (label: string, open: () => unknown) => (
-    <LinkButton onClick={open}>{label}</LinkButton>
-  );
   const depth = depthOf(name);
   const practice = findDepth(name)?.practice;
   return (
     <>
       {name === 'failures' ? <LoseLink from="quorum" /> : null}
-      {name === 'only-log' && link('Compare with MySQL', () => openCompare(page))}
-      {name === 'row' && link('Break this cluster', () => sizes.open('1 TB'))}
-      {name === 'reader' && link(COMPARE_REPLICAS_LABEL, () => headerActions.leadTo('replicas'))}
-      {depth && link(depthLinkLabel(depth), () => questions.openDepth(depth))}
-      {practice && link('Practice', () => questions.open(practice))}
+      {name === 'only-log' ? (
+        <LinkButton onClick={() => void openCompare(page)}>Compare with MySQL</LinkButton>
+      ) : null}
+      {name === 'row' ? (
+        <LinkButton onClick={() => void sizes.open('1 TB')}>Break this cluster</LinkButton>
+      ) : null}
+      {name === 'reader' ? (
+        <LinkButton onClick={() => headerActions.leadTo('replicas')}>
+          {COMPARE_REPLICAS_LABEL}
+        </LinkButton>
+      ) : null}
+      {depth ? (
+        <LinkButton onClick={() => void questions.openDepth(depth)}>
+          {depthLinkLabel(depth)}
+        </LinkButton>
+      ) : null}
+      {practice ? (
+        <LinkButton onClick={() => void questions.open(practice)}>Practice</LinkButton>
+      ) : null}
     </>
   );
 }

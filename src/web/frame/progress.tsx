@@ -1,25 +1,8 @@
 import { createContext, type RefObject, useContext, useEffect, useRef } from 'react';
-import { createStore, useStore } from 'zustand';
+import { useStore } from 'zustand';
 import { LinkButton } from '../kit/link-button.tsx';
 import styles from './seek-progress.module.css';
-
-export interface LongWork {
-  /** The accessible name of the line. */
-  readonly name: string;
-  readonly stopLabel: string;
-  stop(): void;
-  /** `fraction` is null if the end is unknown. */
-  progress(): { label: string; amount: string; fraction: number | null } | null;
-}
-
-interface ShownWork extends NonNullable<ReturnType<LongWork['progress']>> {
-  readonly work: LongWork;
-  /** The caption that shows the line. */
-  readonly caption: Element | undefined;
-  readonly isAnnounced: boolean;
-}
-
-export const shownWork = createStore<readonly ShownWork[]>(() => []);
+import { type ShownWork, shownWork } from './seek-progress.ts';
 
 export const CaptionContext = createContext<RefObject<HTMLElement | null> | null>(null);
 

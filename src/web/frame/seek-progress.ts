@@ -1,13 +1,31 @@
+import { createStore } from 'zustand/vanilla';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { opening } from '../../app/run/large-run.ts';
 import type { ReadonlyPlayer } from '../../app/run/run-player.ts';
 import { formatNumber } from '../../text/format.ts';
-import { type LongWork, shownWork } from './progress.tsx';
 
 /** Shorter work shows no progress, which would only flash. */
 const TICK_MS = 250;
 /** Work that lasts this many ticks is announced to screen readers. */
 const ANNOUNCE_TICKS = 4;
+
+interface LongWork {
+  /** The accessible name of the line. */
+  readonly name: string;
+  readonly stopLabel: string;
+  stop(): void;
+  /** `fraction` is null if the end is unknown. */
+  progress(): { label: string; amount: string; fraction: number | null } | null;
+}
+
+export interface ShownWork extends NonNullable<ReturnType<LongWork['progress']>> {
+  readonly work: LongWork;
+  /** The caption that shows the line. */
+  readonly caption: Element | undefined;
+  readonly isAnnounced: boolean;
+}
+
+export const shownWork = createStore<readonly ShownWork[]>(() => []);
 
 /** An embed can hide its caption, and a screen that is loading has none yet. */
 const findShownCaption = (): Element | undefined =>

@@ -2,6 +2,7 @@
 import { type ComponentProps, useEffect } from 'react';
 import { buttonClass } from '../frame/button-class.ts';
 import { FrameButton } from '../frame/frame-button.tsx';
+import { classNames } from '../kit/class-names.ts';
 import { focusRegion } from '../kit/focus-region.ts';
 import { ScreenFrame } from '../screen/screen-frame.tsx';
 import styles from './operations-frame.module.css';
@@ -29,8 +30,12 @@ export function OperationsFrame(props: ComponentProps<typeof ScreenFrame>) {
 /** A screen has at most one primary control. */
 type LargeButtonProps = ComponentProps<'button'> & { readonly isPrimary?: boolean };
 
-export const LargeButton = ({ isPrimary, ...rest }: LargeButtonProps) => (
-  <FrameButton kind={isPrimary ? 'filled' : 'line'} className={styles['large']} {...rest} />
+export const LargeButton = ({ isPrimary, className, ...rest }: LargeButtonProps) => (
+  <FrameButton
+    kind={isPrimary ? 'filled' : 'line'}
+    className={classNames(styles['large'], className)}
+    {...rest}
+  />
 );
 
 export const PrimaryLink = (props: ComponentProps<'a'>) => (

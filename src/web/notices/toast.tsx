@@ -74,5 +74,7 @@ export function ToastNotice({ id, text, tone, action, details }: Toast) {
 
 function commandButton(commands: readonly Command[], action: keyof typeof ACTIONS): ToastButton {
   const [id, label] = ACTIONS[action];
-  return { label, run: () => commands.find((each) => each.id === id)?.run() };
+  const command = commands.find((each) => each.id === id);
+  if (!command) throw new Error(`Unknown command: ${id}`);
+  return { label, run: () => command.run() };
 }

@@ -20,7 +20,8 @@ export function captionLinks(
   { links: offered, steps, replayEntry, moment, caption }: SandboxScreen,
   sandbox: SandboxController,
 ): readonly CaptionLink[] {
-  const [{ app }, { controls }] = [sandbox, sandbox.presenter];
+  const { app } = sandbox;
+  const { controls } = sandbox.presenter;
   const links: CaptionLink[] = [];
   if (replayEntry !== undefined) return links;
   // These links go away or become Undo, which a second Enter must not press.

@@ -104,16 +104,25 @@ export function ShareDataTab() {
           title="This run"
           description="The scenario, seed and actions. Drop the file on this page to open it."
         >
-          {fileButton('Save', 'Save this run as a file', () => downloadRunFile(page.app))}
+          <FileButton
+            text="Save"
+            label="Save this run as a file"
+            onClick={() => downloadRunFile(page.app)}
+          />
         </ExportRow>
       </dl>
       <RunUserData />
       <dl className={styles['files']}>
         {tables.map(([title, description, build]) => (
           <ExportRow key={title} title={title} description={description}>
-            {FORMATS.map((format) =>
-              fileButton(format[0], `${title} as ${format[0]}`, () => save(title, build, format)),
-            )}
+            {FORMATS.map((format) => (
+              <FileButton
+                key={format[0]}
+                text={format[0]}
+                label={`${title} as ${format[0]}`}
+                onClick={() => save(title, build, format)}
+              />
+            ))}
           </ExportRow>
         ))}
         <SequenceDiagramExport link={link()} />
@@ -135,8 +144,15 @@ export function ShareDataTab() {
   );
 }
 
-const fileButton = (text: string, label: string, run: () => unknown) => (
-  <button key={text} type="button" className="button" aria-label={label} onClick={run}>
+interface FileButtonProps {
+  readonly text: string;
+  /** The accessible name, which also says what is exported. */
+  readonly label: string;
+  onClick(): void;
+}
+
+const FileButton = ({ text, label, onClick }: FileButtonProps) => (
+  <button type="button" className="button" aria-label={label} onClick={onClick}>
     {text}
   </button>
 );
@@ -177,8 +193,8 @@ function SequenceDiagramExport({ link }: { readonly link: string | null }) {
       title="Sequence diagram"
       description={`The messages between nodes, in Mermaid syntax. ${description}`}
     >
-      {fileButton('Copy', 'Copy sequence diagram', copy)}
-      {fileButton('Mermaid', 'Sequence diagram for Mermaid', save)}
+      <FileButton text="Copy" label="Copy sequence diagram" onClick={copy} />
+      <FileButton text="Mermaid" label="Sequence diagram for Mermaid" onClick={save} />
     </ExportRow>
   );
 }
@@ -206,8 +222,8 @@ function TraceExport({ link, start }: TraceExportProps) {
       title="Trace"
       description="Each node’s events and messages, to open in Perfetto (ui.perfetto.dev) or ShiViz (bestchai.bitbucket.io/shiviz)."
     >
-      {fileButton('Perfetto', 'Trace for Perfetto', () => save('perfetto'))}
-      {fileButton('ShiViz', 'Log for ShiViz', () => save('shiviz'))}
+      <FileButton text="Perfetto" label="Trace for Perfetto" onClick={() => save('perfetto')} />
+      <FileButton text="ShiViz" label="Log for ShiViz" onClick={() => save('shiviz')} />
     </ExportRow>
   );
 }

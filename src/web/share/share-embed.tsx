@@ -141,17 +141,12 @@ function EmbedForm({ link, isRun, heightPx, includes, children }: EmbedFormProps
   // The page may frame only its own site.
   const frameUrl = iframeUrl(withoutFragment(location.href) + fragmentOf(link), options);
   const reach = describeReach(link);
-  const copyButton = (own: typeof kind, label: string) => {
-    const copy = (): void => {
-      setKind(own);
-      void clipboard.copy(SNIPPET_BUILDERS[own](link, options));
-    };
-    return (
-      <Button kind={own === 'element' ? 'primary' : 'plain'} onClick={copy}>
-        {clipboard.isCopied && kind === own ? 'Copied' : label}
-      </Button>
-    );
+  const copy = (snippetKind: keyof typeof SNIPPET_BUILDERS): void => {
+    setKind(snippetKind);
+    void clipboard.copy(SNIPPET_BUILDERS[snippetKind](link, options));
   };
+  const buttonLabel = (snippetKind: keyof typeof SNIPPET_BUILDERS, defaultLabel: string): string =>
+    clipboard.isCopied && kind === snippetKind ? 'Copied' : defaultLabel;
   return (
     <>
       {clipboard.field}
@@ -186,8 +181,10 @@ function EmbedForm({ link, isRun, heightPx, includes, children }: EmbedFormProps
       </DisclosureRow>
       {includes}
       <div className={styles['actions']}>
-        {copyButton('element', 'Copy code')}
-        {copyButton('frame', 'Copy as iframe')}
+        <Button kind="primary" onClick={() => copy('element')}>
+          {buttonLabel('element', 'Copy code')}
+        </Button>
+        <Button onClick={() => copy('frame')}>{buttonLabel('frame', 'Copy as iframe')}</Button>
       </div>
       {reach ? (
         <p className={styles['note']}>

@@ -13,8 +13,11 @@ import { usePage } from '../kit/hooks/page.ts';
 import rowStyles from './form-rows.module.css';
 import styles from './share.module.css';
 
-const noteOn = (userData: readonly string[]) =>
-  userData.length > 0 ? <p className={styles['includes']}>{describeUserData(userData)}</p> : null;
+function UserDataNote({ userData }: { readonly userData: readonly string[] }) {
+  return userData.length > 0 ? (
+    <p className={styles['includes']}>{describeUserData(userData)}</p>
+  ) : null;
+}
 
 /** Reads the link itself, which may be shorter than the screen's or have other options. */
 export function LinkUserData({ link }: { readonly link: string }) {
@@ -23,16 +26,21 @@ export function LinkUserData({ link }: { readonly link: string }) {
     const route = parseRoute(link);
     return route ? listScreenUserData(page, route) : [];
   }, [page, link]);
-  return noteOn(userData);
+  return <UserDataNote userData={userData} />;
 }
 
-export const TourUserData = ({ tour }: { readonly tour: Tour }) =>
-  noteOn(useMemo(() => listTourUserData(tour), [tour]));
+export function TourUserData({ tour }: { readonly tour: Tour }) {
+  return <UserDataNote userData={useMemo(() => listTourUserData(tour), [tour])} />;
+}
 
-export const ScreenUserData = () => noteOn(listScreenUserData(usePage()));
+export function ScreenUserData() {
+  return <UserDataNote userData={listScreenUserData(usePage())} />;
+}
 
 /** A scenario file holds the run, without the link's title or word. */
-export const RunUserData = () => noteOn(listRunUserData(usePage()));
+export function RunUserData() {
+  return <UserDataNote userData={listRunUserData(usePage())} />;
+}
 
 export interface ExportLink {
   /** Returns the link to put in the file, or null if it stays out. */

@@ -57,7 +57,6 @@ export async function* readQuestion(name: LessonName): AsyncGenerator<QuestionSc
 }
 
 /** Steps through the story's first part with the first screen's own presenter. */
-
 export async function* readFirstPart(): AsyncGenerator<SandboxScreen> {
   const handle = createPlayer(STOPPED_CLOCK, createHomeRun(), { reducedMotion: () => true });
   handle.player.seek(HOME_START_POSITION);

@@ -6,7 +6,7 @@
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { canReplay } from '../../../app/account/replay/stops.ts';
 import type { AppServices } from '../../../app/app.ts';
-import { openScenario } from '../../../app/browser/scenario-description.ts';
+import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { FrameReader, NO_CHOICES } from '../../../app/cluster/frame-reader.ts';
 import { courseLink, courseRow } from '../../../app/course/course-rows.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';

@@ -168,7 +168,7 @@ export function AccountSection({ onChoose, lastLink, children, ...rest }: Accoun
             {label}
           </LinkButton>
         ))}
-        {branchList(branches, switchTo)}
+        <BranchList branches={branches} switchTo={switchTo} />
         {lastLink}
       </div>
       {children}
@@ -176,11 +176,13 @@ export function AccountSection({ onChoose, lastLink, children, ...rest }: Accoun
   );
 }
 
+interface BranchListProps {
+  readonly branches: readonly RunBranch[];
+  switchTo(branch: RunBranch): void;
+}
+
 /** Lists the runs that the user left by acting in their past. */
-export const branchList = (
-  branches: readonly RunBranch[],
-  switchTo: (branch: RunBranch) => void,
-) =>
+const BranchList = ({ branches, switchTo }: BranchListProps) =>
   branches.length === 0 ? null : (
     <details className={styles['branches']}>
       <summary className="link">

@@ -1,6 +1,6 @@
 import { Command as Menu } from 'cmdk';
 import { useState } from 'react';
-import { openScenario } from '../../../app/browser/scenario-description.ts';
+import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { groupByTopic } from '../../../scenario/demonstrations/topics.ts';
 import { PRESETS } from '../../../scenario/presets.ts';
 import type { Scenario } from '../../../scenario/run.ts';

@@ -1,6 +1,5 @@
 import { Check } from 'lucide-react';
-import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { describeRecord } from '../../../analysis/requests/row/describe-record.ts';
 import {
   TRACE_STAGE_TITLES,
@@ -41,32 +40,50 @@ export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
 }
 
 function TimelineStages({ trace }: { readonly trace: TransactionTrace }) {
-  const { txn, session, records, stages, statements, doneAt, failure } = trace;
+  const { txn, session, records, statements, failure } = trace;
   const groups = [...new Set(records.map(({ group }) => group))];
-  /** Omits a stage that the transaction will never reach. */
-  const stage = (kind: TraceStageKind, content?: ReactNode) => {
-    const at = doneAt[kind];
-    const sinceUs = kind === 'statement' ? null : (doneAt.statement?.timeUs ?? null);
-    const time = at && <TimestampLink at={at} sinceUs={sinceUs} />;
-    return stages.includes(kind) ? (
-      <StepListItem title={TRACE_STAGE_TITLES[kind]} completed={!!at} time={time}>
-        {content}
-      </StepListItem>
-    ) : null;
-  };
   return (
     <StepList label={`Timeline of transaction ${txn}`}>
-      {stage('statement', <code translate="no">{statements.join('; ')}</code>)}
-      {stage('records', <RedoRecordTable records={records} />)}
-      {stage(
-        'acknowledged',
-        groups.map((group) => <GroupAcks key={group} {...{ group, trace }} />),
-      )}
-      {stage('durable')}
-      {stage('returned', session === null ? null : <p>to {clientOfSession(session)}</p>)}
-      {stage('replicas')}
+      <TimelineStage kind="statement" trace={trace}>
+        <code translate="no">{statements.join('; ')}</code>
+      </TimelineStage>
+      <TimelineStage kind="records" trace={trace}>
+        <RedoRecordTable records={records} />
+      </TimelineStage>
+      <TimelineStage kind="acknowledged" trace={trace}>
+        {groups.map((group) => (
+          <GroupAcks key={group} group={group} trace={trace} />
+        ))}
+      </TimelineStage>
+      <TimelineStage kind="durable" trace={trace} />
+      <TimelineStage kind="returned" trace={trace}>
+        {session === null ? null : <p>to {clientOfSession(session)}</p>}
+      </TimelineStage>
+      <TimelineStage kind="replicas" trace={trace} />
       {failure ? <StepListItem title={failure} failed /> : null}
     </StepList>
+  );
+}
+
+interface TimelineStageProps {
+  readonly kind: TraceStageKind;
+  readonly trace: TransactionTrace;
+  readonly children?: ReactNode;
+}
+
+/** Renders one stage of the timeline, unless the transaction will never reach it. */
+function TimelineStage({ kind, trace: { doneAt, stages }, children }: TimelineStageProps) {
+  const at = doneAt[kind] ?? null;
+  if (!stages.includes(kind)) return null;
+  const sinceUs = kind === 'statement' ? null : (doneAt.statement?.timeUs ?? null);
+  return (
+    <StepListItem
+      title={TRACE_STAGE_TITLES[kind]}
+      completed={at !== null}
+      time={at ? <TimestampLink at={at} sinceUs={sinceUs} /> : null}
+    >
+      {children}
+    </StepListItem>
   );
 }
 

@@ -1,4 +1,4 @@
-import { openScenario } from '../../../../app/browser/scenario-description.ts';
+import { openScenario } from '../../../../app/browser/open-scenario.ts';
 import {
   parseLsn,
   parseTimeUs,

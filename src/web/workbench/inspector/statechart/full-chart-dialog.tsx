@@ -1,8 +1,7 @@
-import { type LucideIcon, Minus, Plus, Scan } from 'lucide-react';
+import { Minus, Plus, Scan } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { listenForZoomSteps, type ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
-import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import { IconButton } from '../../../kit/button.tsx';
 import { Dialog } from '../../../kit/dialog.tsx';
 import { useAppState, useClusterView } from '../../../kit/hooks/page.ts';
@@ -30,7 +29,7 @@ function FullChartContent({ selection, name }: ChartTabProps) {
   const [zoom, setZoom] = useState(1);
   const [pane, setPane] = useState<HTMLDivElement | null>(null);
   const zoomBy = (factor: number): void =>
-    setZoom((old) => clamp(old * factor, MIN_ZOOM, MAX_ZOOM));
+    setZoom((old) => Math.min(MAX_ZOOM, Math.max(MIN_ZOOM, old * factor)));
   usePaneGestures(pane, zoomBy);
   const fit = (): void => {
     const drawing = pane?.querySelector('[role=tree]');
@@ -39,19 +38,23 @@ function FullChartContent({ selection, name }: ChartTabProps) {
     const { clientWidth, clientHeight } = pane;
     zoomBy(Math.min((clientWidth - 32) / width, (clientHeight - 80) / height));
   };
-  const zoomButton = (label: string, icon: LucideIcon, factor: number) => (
-    <IconButton
-      {...{ label, icon }}
-      data-counts-presses
-      kind="plain"
-      onClick={() => zoomBy(factor)}
-    />
-  );
   return (
     <Dialog wide title={`Statechart of ${name}: ${chart.chart.id}`}>
       <div className={styles['tools']} role="group" aria-label="Zoom">
-        {zoomButton('Zoom out', Minus, 1 / ZOOM_STEP)}
-        {zoomButton('Zoom in', Plus, ZOOM_STEP)}
+        <IconButton
+          label="Zoom out"
+          data-counts-presses
+          icon={Minus}
+          kind="plain"
+          onClick={() => zoomBy(1 / ZOOM_STEP)}
+        />
+        <IconButton
+          label="Zoom in"
+          data-counts-presses
+          icon={Plus}
+          kind="plain"
+          onClick={() => zoomBy(ZOOM_STEP)}
+        />
         <IconButton label="Zoom to fit" icon={Scan} kind="plain" onClick={fit} />
         <span className={styles['percent']}>{Math.round(zoom * 100)}%</span>
         <ul className={styles['legend']} aria-label="Legend">

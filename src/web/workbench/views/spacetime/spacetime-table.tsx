@@ -9,8 +9,8 @@ import { useClusterView } from '../../../kit/hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import { useViewHistory } from '../frame/view-history.tsx';
 import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
+import { MESSAGE_HISTORY } from './message-history.ts';
 import { useExcerpt } from './use-excerpt.ts';
-import { MESSAGE_HISTORY } from './use-message-history.ts';
 
 const MAX_ROWS = 200;
 

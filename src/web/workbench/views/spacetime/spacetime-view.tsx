@@ -1,6 +1,6 @@
 /**
  * The space-time view, a diagram with time on the horizontal axis, a lane for each actor, and
- * messages drawn between the lanes. `use-message-history.ts` accumulates the messages from the
+ * messages drawn between the lanes. `message-history.ts` accumulates the messages from the
  * run's events, and `use-excerpt.ts` loads those of one entry of the account.
  * `use-find-pattern.ts` seeks to a `MessagePattern`, such as a quorum write or a
  * failover, and `keyboard-navigation.ts` moves a cursor between events. `spacetime-table.tsx` is
@@ -42,11 +42,11 @@ import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader, useViewHistory } from '../frame/view-history.tsx';
 import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
 import { findCursorStop, moveLaneCursor } from './keyboard-navigation.ts';
+import { MESSAGE_HISTORY } from './message-history.ts';
 import { SpacetimePanel } from './spacetime-panel.tsx';
 import { SpacetimeTable } from './spacetime-table.tsx';
 import { type ShownExcerpt, useExcerpt } from './use-excerpt.ts';
 import { type SpacetimeReadout, useFindMessagePattern } from './use-find-pattern.ts';
-import { MESSAGE_HISTORY } from './use-message-history.ts';
 import { useRecap } from './use-recap.ts';
 
 const KEYBOARD_HINT =

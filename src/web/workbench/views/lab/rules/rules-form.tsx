@@ -26,11 +26,6 @@ const NUMBER_FIELDS = {
 /** The settings for the experiment: the quorum rules, the load and the failures. */
 export function RulesSettingsForm(props: PropsWithChildren<RulesExperimentState>) {
   const { params, run, update, children } = props;
-  const numberField = (name: keyof typeof NUMBER_FIELDS) => {
-    const [label, options, formatOption] = NUMBER_FIELDS[name];
-    const onChange = (value: number): void => update({ [name]: String(value) });
-    return <SelectField value={params[name]} {...{ label, options, formatOption, onChange }} />;
-  };
   const actionCount = appliedActions(run).length;
   return (
     <>
@@ -45,7 +40,7 @@ export function RulesSettingsForm(props: PropsWithChildren<RulesExperimentState>
           update(source === 'random' ? { fails: null, after: null } : replaySettings(run))
         }
       />
-      {params.byHand ? null : numberField('node')}
+      {params.byHand ? null : <NumberField name="node" {...props} />}
       <CollapsibleSection name="Rules">
         <RuleButtons {...props} />
       </CollapsibleSection>
@@ -59,15 +54,23 @@ export function RulesSettingsForm(props: PropsWithChildren<RulesExperimentState>
               formatOption={(disk) => (disk === 'gone' ? 'is destroyed' : 'survives')}
               onChange={(disk) => update({ disk: disk === 'gone' ? null : disk })}
             />
-            {numberField('zone')}
-            {numberField('load')}
+            <NumberField name="zone" {...props} />
+            <NumberField name="load" {...props} />
           </>
         )}
-        {numberField('runs')}
+        <NumberField name="runs" {...props} />
         {children}
       </CollapsibleSection>
     </>
   );
+}
+
+type NumberFieldProps = RulesExperimentState & { readonly name: keyof typeof NUMBER_FIELDS };
+
+function NumberField({ name, params, update }: NumberFieldProps) {
+  const [label, options, formatOption] = NUMBER_FIELDS[name];
+  const onChange = (value: number): void => update({ [name]: String(value) });
+  return <SelectField value={params[name]} {...{ label, options, formatOption, onChange }} />;
 }
 
 /** Toggle buttons for the rules to compare. At least one and at most four can be selected. */

@@ -11,7 +11,6 @@ import type { Viewport } from '../../../../../graphics/scene/drawing/picture.ts'
 import type { AxisMark } from '../../../../../graphics/scene/metrics/crossings.ts';
 import { minTracksHeightPx } from '../../../../../graphics/scene/metrics/layout.ts';
 import { renderTracks } from '../../../../../graphics/scene/metrics/tracks-picture.ts';
-import { holdsSpokenValue } from '../../../../frame/playback-controls.ts';
 import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
 import { readableTime } from '../../../hooks/use-account.ts';
 import { useThrottledSummary } from '../../../hooks/use-throttled-summary.ts';
@@ -24,6 +23,7 @@ import styles from './tracks.module.css';
 import { TracksPanel } from './tracks-panel.tsx';
 import { type AxisPlace, useAxisDrawing, useAxisPlace } from './use-axis.ts';
 import { useCursor } from './use-cursor.ts';
+import { useSliderRole } from './use-slider-role.ts';
 
 const KEYBOARD_HINT =
   'Arrow keys move between commits, and Page Up and Page Down between changes. Enter jumps to that time.';
@@ -89,11 +89,12 @@ function TracksCanvas({ drawing, account }: { drawing: AxisDrawing; account: Acc
   const moment = readMoment(account, cursor?.timeUs ?? playheadUs, cursor?.commit);
   const selected = useSelectedCommit(account);
   const label = 'Metrics: the whole run';
-  // A screen reader speaks each change of the focused slider, so playback must not change its value.
-  const reading = { timeUs: moment.timeUs, untilUs: account.untilUs, text: describeMoment(moment) };
-  const spoken = useRef(reading);
-  if (cursor || !frame.current || !holdsSpokenValue(frame.current, player))
-    spoken.current = reading;
+  const role = useSliderRole(frame, label, {
+    timeUs: moment.timeUs,
+    untilUs: account.untilUs,
+    text: describeMoment(moment),
+    hasCursor: cursor !== null,
+  });
   useViewPicture(frame, {
     label,
     draw: (viewport) => drawOn(viewport)({ moment, hasLine: cursor !== null, selected }),
@@ -110,13 +111,7 @@ function TracksCanvas({ drawing, account }: { drawing: AxisDrawing; account: Acc
         <div
           ref={frame}
           className={`${canvasStyles['frame']} ${styles['frame']}`}
-          // A slider gets a screen reader's arrow keys. Its children are not read, so its description follows it.
-          role="slider"
-          aria-label={label}
-          aria-valuemin={0}
-          aria-valuemax={Math.max(spoken.current.timeUs, spoken.current.untilUs) / 1_000}
-          aria-valuenow={spoken.current.timeUs / 1_000}
-          aria-valuetext={spoken.current.text}
+          {...role}
           aria-describedby="view-readout"
           data-keys="stage"
           tabIndex={0}

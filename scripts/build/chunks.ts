@@ -158,12 +158,17 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ],
   ],
   workbench: ['web/workbench/workbench-screen.tsx'],
-  // A link to a run waits for the account. Lessons and views share its first three chunks.
+  // A link to a run waits for the account. Lessons and views share `account-data` and `phases`.
   phases: [
     ...['analysis/failover/aurora-phases.ts', 'analysis/account/cluster/repairs.ts'],
     'analysis/healing/availability-history.ts',
+    ...['app/sandbox/strip/commit-dots.ts', 'analysis/account/words/read-stops.ts'],
   ],
-  'commit-dots': ['app/sandbox/strip/commit-dots.ts', 'analysis/account/words/read-stops.ts'],
+  // One request instead of four, because a head start has only five connections over HTTP/1.1.
+  mirrored: [
+    'scenario/compare/fair-faults.ts',
+    ...['analysis/failover/mysql-phases.ts', 'analysis/failover/pile.ts'],
+  ],
   'account-feed': [
     ...['app/account/account-feed.ts', 'app/account/replay/summary-choice.ts'],
     ...['analysis/account/without/act-effect.ts', 'app/ahead/prepared-run.ts'],

@@ -1,9 +1,8 @@
-import { type Database, databaseWith, sessionOf } from '../database.ts';
+import { type Database, databaseWith, withSession } from '../database.ts';
 import type { PageNo } from '../ids.ts';
 import type { PageDelta } from '../pages/delta.ts';
-import type { StatementPhase } from '../session.ts';
+import { type Session, type StatementPhase, sessionWith } from '../session.ts';
 import { forEachEntry } from '../sorted-map.ts';
-import { endWait } from '../transactions/locks.ts';
 import { failStatement } from '../transactions/outcome.ts';
 
 /**
@@ -19,11 +18,9 @@ export function onDropOrTruncate(db: Database, delta: PageDelta): Database {
   const verb = delta.kind === 'drop-table' ? 'dropped' : 'truncated';
   const problem = `Table ${name} was ${verb} while this statement was in progress: run the statement again.`;
   let next = databaseWith(db, { dropped: [...db.dropped, { root, txn }] });
-  // Such a statement cannot have changed a row, because its row lock would have blocked the DDL.
-  forEachEntry(db.sessions, (id, { work }) => {
-    if (targetRootOf(work?.phase) !== root) return;
-    next = endWait(next, id);
-    next = failStatement(next, sessionOf(next, id), problem).db;
+  forEachEntry(db.sessions, (_, session) => {
+    if (targetRootOf(session.work?.phase) === root)
+      next = interruptStatement(next, session, problem);
   });
   return next;
 }
@@ -36,4 +33,14 @@ function targetRootOf(phase: StatementPhase | undefined): PageNo | null {
   if (phase === undefined) return null;
   if (phase.kind === 'collect') return phase.nextPhase.table.root;
   return 'table' in phase ? phase.table.root : null;
+}
+
+/**
+ * Wakes and fails a statement whose table was dropped or truncated. The statement cannot have
+ * changed any of the table's rows, because its row locks would have blocked the DDL.
+ */
+function interruptStatement(db: Database, session: Session, problem: string): Database {
+  const { waiting } = session;
+  const woken = sessionWith(session, { waiting: waiting && { ...waiting, over: true } });
+  return failStatement(withSession(db, woken), woken, problem).db;
 }

@@ -3,7 +3,7 @@
 import { MYSQL_HEALING } from '../../../scenario/compare/counterpart.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatList } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/time.ts';
+import { formatSeconds, formatSpan } from '../../../text/time.ts';
 import { type BothCaption, caption, detailOf, disksInUse, withDetail } from './caption.ts';
 import { type BothClause, clause, joinClauses } from './claim.ts';
 import type { MysqlMachine, MysqlModel, MysqlZone } from './model.ts';
@@ -29,7 +29,8 @@ export interface OutageFacts {
 
 const DISK_TIME = formatSpan(MYSQL_HEALING.diskTimeoutUs + MYSQL_HEALING.diskCopyUs);
 const RECOPY_TIME = formatSpan(MYSQL_HEALING.diskTimeoutUs);
-const HOST_TIME = formatSpan(MYSQL_HEALING.hostUs);
+// In seconds, as Aurora's captions give the same wait.
+const HOST_TIME = formatSeconds(MYSQL_HEALING.hostUs).replace(' ', '\u00a0');
 
 const isDown = ({ health }: MysqlMachine): boolean => health === 'down';
 const isAwaited = (machine: MysqlMachine): boolean => isDown(machine) && machine.repair !== null;

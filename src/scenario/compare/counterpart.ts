@@ -121,10 +121,13 @@ function mysqlTargetFor(target: string): string | null {
 export function toMysqlAct(act: Act): BaselineAct | null {
   switch (act.op) {
     case 'crash':
-    case 'restore':
+    case 'restore': {
+      const target = mysqlTargetFor(act.target);
+      return target === null ? null : { op: act.op, target };
+    }
     case 'slow': {
       const target = mysqlTargetFor(act.target);
-      return target === null ? null : { ...act, target };
+      return target === null ? null : { op: 'slow', target, on: act.on };
     }
     case 'crash-zone':
     case 'restore-zone':

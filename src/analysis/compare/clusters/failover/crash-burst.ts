@@ -6,6 +6,8 @@ import type { Micros, Position } from '../../../../sim/engine/time.ts';
 
 export interface CrashBurst {
   readonly at: Position;
+  /** The index of its act in the run. */
+  readonly index: number;
   readonly perSecond: number;
   readonly logMb: number;
   /** False if the crash has been left out, or replaced by another action. */
@@ -26,5 +28,5 @@ export function latestCrashBurst(run: Run, before: Position): CrashBurst | null 
   const hasCrash = MIN_CRASH_AFTER_US <= afterUs && afterUs < BURST_US;
   if (applied.length > index + (hasCrash ? 2 : 1)) return null;
   const endUs = at.timeUs + (hasCrash ? afterUs : BURST_US);
-  return { at, perSecond: act.perSecond, logMb: act.logMb, hasCrash, endUs };
+  return { at, index, perSecond: act.perSecond, logMb: act.logMb, hasCrash, endUs };
 }

@@ -67,6 +67,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['analysis/account/machines/machine.ts', 'app/sandbox/strip/shared-axis.ts'],
     ...['app/account/mysql-account-store.ts', 'app/account/entry-viewer.ts'],
     ...['analysis/account/actions/list-actions.ts', 'sim/aurora/view/health/health-view.ts'],
+    'analysis/account/actions/action.ts',
     ...['analysis/account/stated-caveats.ts', 'app/account/shown-caveats.ts'],
     // The account shares this with `details`.
     'analysis/wording/link-need.ts',
@@ -111,13 +112,14 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   app: [
     'web/shell/start.ts',
     // With these, a question can simulate its opening before `shell` has arrived.
-    ...['lessons/story', 'lessons/kit/observations.ts'],
+    ...['lessons/story', 'lessons/kit/observations.ts', 'lessons/fault-acts.ts'],
     'lessons/kit/cluster-renderer.ts',
   ],
   shell: [
     'web/shell/shell.tsx',
     'web/screen',
     'web/kit/hooks',
+    ...['mount-refs.ts', 'on-dialog-closed.ts', 'column-heads.tsx'].map((name) => `web/kit/${name}`),
     '../node_modules/lucide-react/dist/esm/icons',
     'web/questions/sandbox-connections.tsx',
     'web/notices/link-problem.tsx',

@@ -7,10 +7,10 @@
  * are calibrated and which are results.
  */
 
+import { totalRecordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { AuroraMessage } from '../../sim/aurora/aurora-event.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { BaselineNote } from '../../sim/mysql/notes.ts';
-import { totalRecordBytes } from '../cost/usage.ts';
 import { createWorld } from '../open.ts';
 import type { Run } from '../run.ts';
 import { createMysqlTimeline } from './mirrored.ts';

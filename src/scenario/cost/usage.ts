@@ -3,7 +3,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { WriteBatchMessage } from '../../sim/aurora/messages/messages.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
-import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
+import { totalRecordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import { INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import { pageIndexesInBitmap } from '../../sim/database/pages/layout.ts';
@@ -111,6 +111,3 @@ export const billedVolumeBytes = (
   groups: number,
   { segmentBytes, pagesPerGroup }: ClusterConfig,
 ): number => (groups - freedPages / pagesPerGroup) * segmentBytes;
-
-export const totalRecordBytes = (records: readonly LogRecord[]): number =>
-  records.reduce((sum, record) => sum + recordBytes(record), 0);

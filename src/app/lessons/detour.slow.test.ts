@@ -1,6 +1,5 @@
 /** A question during the talk is a detour, which the clicker follows to its end and back. */
-import { setImmediate } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { MISCONCEPTIONS } from '../../lessons/articles/misconceptions.ts';
 import { STORY } from '../../lessons/story/order.ts';
 import { TALK_FRAGMENT } from '../../scenario/tours/talk.ts';
@@ -14,7 +13,7 @@ async function presentTalk(moment: number) {
   const { tours } = app.links;
   const act = async (action: () => unknown): Promise<void> => {
     await press(action);
-    await Promise.all([app.links.settled(), setImmediate()]);
+    await Promise.all([app.links.settled(), vi.dynamicImportSettled()]);
     await press(() => {});
   };
   const click = (direction: 1 | -1) => act(() => app.director.remote(direction));

@@ -1,5 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { QUESTION_NAMES } from '../../lessons/names.ts';
 import { tourFragment } from '../tours/tour.testkit.ts';
 import { openLesson } from './lesson.testkit.ts';
@@ -15,7 +14,7 @@ async function openTour(links: readonly string[], suffix = '&present', reducedMo
   const move = async (direction: 1 | -1): Promise<void> => {
     await press(() => app.director.remote(direction));
     // `quorum` opens without a link, so only its import shows that it is still loading.
-    await Promise.all([app.links.settled(), setImmediate()]);
+    await Promise.all([app.links.settled(), vi.dynamicImportSettled()]);
     await press(() => {});
   };
   const index = () => tours.state.getState()?.index;

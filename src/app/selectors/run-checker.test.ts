@@ -1,5 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -68,7 +67,7 @@ it('a question that is playing shows its own verdict, and is fully checked once 
   };
   app.api.setReady();
   await api.ready;
-  await setImmediate();
+  await vi.dynamicImportSettled();
   app.store.getState().setHidesTools(true);
   app.player.seek(at(200));
   advanceFrames(20);

@@ -1,6 +1,5 @@
 /** A lesson's picture draws the thing that its caption is about. */
-import { setImmediate } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createTestApp } from '../../app/app.testkit.ts';
 import { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
@@ -13,7 +12,7 @@ async function openLesson(hash: string) {
   const { player, questions } = app;
   async function settle(): Promise<void> {
     do {
-      await setImmediate();
+      await vi.dynamicImportSettled();
       frames.advance(500, 100);
     } while (player.state() !== 'paused');
   }

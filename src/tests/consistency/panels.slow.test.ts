@@ -1,6 +1,5 @@
 /** The random sequences run this check too. It relies on IDs and wording, so it could go blind unnoticed. */
-import { setImmediate } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { openAppDriver } from './sequences/app-driver.testkit.ts';
 import { writeAndReadBack } from './sequences/compound-actions.testkit.ts';
 import {
@@ -11,7 +10,7 @@ import {
 import { Session } from './sequences/session.testkit.ts';
 
 async function openSession(): Promise<Session> {
-  const driver = await openAppDriver(setImmediate);
+  const driver = await openAppDriver(() => vi.dynamicImportSettled());
   return new Session(driver, await driver.read(), ({ kind, message }) =>
     expect.fail(`${kind}: ${message}`),
   );

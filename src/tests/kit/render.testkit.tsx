@@ -42,7 +42,7 @@ export function currentPage(): PageServices {
 /** Advances the clock, and renders the result together with any code that it loads. */
 async function tick(ms: number): Promise<void> {
   await act(async () => {
-    await setImmediate();
+    await vi.dynamicImportSettled();
     await vi.advanceTimersByTimeAsync(ms);
   });
   await setImmediate();

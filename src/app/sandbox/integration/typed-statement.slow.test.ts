@@ -1,5 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { encodeLink } from '../../../scenario/links/link.ts';
 import { DEFAULT_RUN, findPreset } from '../../../scenario/presets.ts';
@@ -27,7 +26,7 @@ function operate(test: TestApp) {
   const entries = () => app.store.getState().sessions.flatMap(({ history }) => history);
   const settle = async (action?: unknown): Promise<void> => {
     for (let idle = 0; idle < 3; idle = app.player.state() === 'paused' ? idle + 1 : 0) {
-      await setImmediate();
+      await vi.dynamicImportSettled();
       frames.advance(500, 500);
     }
     await action;

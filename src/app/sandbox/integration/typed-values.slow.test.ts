@@ -1,5 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { pageImage } from '../../../analysis/cluster/inside/page-image.ts';
 import { followedRow } from '../../../analysis/cluster/row.ts';
 import { requestLabel } from '../../../analysis/cluster/values/request.ts';
@@ -34,7 +33,7 @@ async function open(...statements: readonly string[]) {
   const presenter = new SandboxPresenter(app.playing);
   const settle = async (action: unknown): Promise<void> => {
     for (let idle = 0; idle < 3; idle = player.state() === 'paused' ? idle + 1 : 0) {
-      await setImmediate();
+      await vi.dynamicImportSettled();
       frames.advance(500, 500);
     }
     await action;

@@ -2,9 +2,8 @@
  * Interrupts the talk, the story, the stepper and a replay at random, while they are on the way to a
  * stop. The other sequences wait for each action to end, so they never meet these cases.
  */
-import { setImmediate } from 'node:timers/promises';
 import * as fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { nextTask } from '../../../app/clock/next-task.ts';
 import { linkTo, receive, scriptedRun } from '../../../app/sandbox/replay/replay.testkit.ts';
 import { momentRouteOf } from '../../../app/url/tour-route.ts';
@@ -30,7 +29,7 @@ async function openPage(link: string) {
   const { tours } = app.links;
   app.director.subscribe(() => presenter.screen());
   async function wait(ms: number): Promise<void> {
-    await Promise.all([app.links.settled(), setImmediate()]);
+    await Promise.all([app.links.settled(), vi.dynamicImportSettled()]);
     for (let left = ms; left > 0; left -= FRAME_MS) {
       frames.advance(FRAME_MS, FRAME_MS);
       await nextTask();

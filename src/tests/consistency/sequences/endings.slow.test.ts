@@ -1,7 +1,6 @@
 /** After any kills, the Forward key alone must lead to a lesson's end, through its remedies if need be. */
-import { setImmediate } from 'node:timers/promises';
 import * as fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
@@ -39,7 +38,7 @@ async function findLoop(link: string, kills: readonly Kill[], reducedMotion: boo
     const { headline, detail, action } = shownStep(questions);
     log.push(`${headline} [${action?.label ?? 'Just show me'}]`);
     await press(() => lessons.next());
-    await setImmediate();
+    await vi.dynamicImportSettled();
     return `${headline} ${detail}`;
   };
   for (const [steps, victim] of kills) {

@@ -1,6 +1,5 @@
 /** Crosses the modes in random order. `mode-checks` has what must hold in all of them. */
-import { setImmediate } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { openAppDriver } from './app-driver.testkit.ts';
 import { checkExperiments, checkReloadedWord } from './mode-checks.testkit.ts';
 import { modeSequence } from './mode-commands.testkit.ts';
@@ -8,7 +7,7 @@ import { Survey } from './survey.testkit.ts';
 
 const SEQUENCE_COUNT = 12;
 
-const open = () => openAppDriver(setImmediate, '', true);
+const open = () => openAppDriver(() => vi.dynamicImportSettled(), '', true);
 const replayCommand = (seed: number): string =>
   `node scripts/test/fuzz.ts ui --modes --seed ${seed} --count 1`;
 

@@ -1,6 +1,5 @@
 /** The checks of values and verdicts rely on IDs and wording, so they could go blind unnoticed. */
-import { setImmediate } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createTimeline } from '../../../scenario/open.ts';
 import { openAppDriver } from './app-driver.testkit.ts';
 import { failOverOnOtherNodes, writeAndReadBack } from './compound-actions.testkit.ts';
@@ -9,7 +8,7 @@ import { checkValues } from './value-checks.testkit.ts';
 import { findFalseVerdicts } from './verdict-checks.testkit.ts';
 
 async function openSession(): Promise<Session> {
-  const driver = await openAppDriver(setImmediate);
+  const driver = await openAppDriver(() => vi.dynamicImportSettled());
   return new Session(driver, await driver.read(), ({ kind, message }) =>
     expect.fail(`${kind}: ${message}`),
   );

@@ -1,6 +1,5 @@
 /** Shrunk sequences that once failed. They are spelled out, because new commands change every seed. */
-import { setImmediate } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { openAppDriver } from './app-driver.testkit.ts';
 import { stepAndReturn, stepToOutcome } from './commands.testkit.ts';
 import { addReplicasAndRead } from './compound-actions.testkit.ts';
@@ -159,7 +158,7 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
 
 it.each(Object.entries(SEQUENCES))('%s', async (_, actions) => {
   const faults: Fault[] = [];
-  const driver = await openAppDriver(setImmediate);
+  const driver = await openAppDriver(() => vi.dynamicImportSettled());
   const session = new Session(driver, await driver.read(), (fault) => faults.push(fault));
   for (const action of actions) {
     const count = session.actions.length;

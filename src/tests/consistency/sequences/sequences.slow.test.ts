@@ -12,14 +12,13 @@
  * Add shrunk failures to `regressions.slow.test.ts`, new actions to `commands.testkit.ts` and new controls
  * to `app-screens.testkit.ts`.
  */
-import { setImmediate } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { openAppDriver } from './app-driver.testkit.ts';
 import { Survey } from './survey.testkit.ts';
 
 const SEQUENCE_COUNT = 60;
 
-const open = () => openAppDriver(setImmediate);
+const open = () => openAppDriver(() => vi.dynamicImportSettled());
 const replayCommand = (seed: number): string =>
   `node scripts/test/fuzz.ts ui --seed ${seed} --count 1`;
 

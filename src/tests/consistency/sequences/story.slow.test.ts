@@ -1,7 +1,6 @@
 /** The general sequences rarely reach a given lesson, so each later part of the story has its own. */
 
-import { setImmediate } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { questionFragment } from '../../../app/store/navigation/question-fragment.ts';
 import { STORY } from '../../../lessons/story/order.ts';
 import { openAppDriver } from './app-driver.testkit.ts';
@@ -16,7 +15,7 @@ it.each(STORY.map(({ name }) => name).slice(1))(
   'keeps %s consistent under random user actions',
   async (name) => {
     const survey = new Survey(
-      () => openAppDriver(setImmediate),
+      () => openAppDriver(() => vi.dynamicImportSettled()),
       () => lessonSequence(questionFragment(name)),
     );
     // Each step of this part simulates a burst of writes.

@@ -119,7 +119,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'web/shell/shell.tsx',
     'web/screen',
     'web/kit/hooks',
-    ...['mount-refs.ts', 'on-dialog-closed.ts', 'column-heads.tsx'].map((name) => `web/kit/${name}`),
+    ...['web/kit/mount-refs.ts', 'web/kit/column-heads.tsx'],
     '../node_modules/lucide-react/dist/esm/icons',
     'web/questions/sandbox-connections.tsx',
     'web/notices/link-problem.tsx',

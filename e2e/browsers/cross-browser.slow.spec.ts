@@ -18,7 +18,7 @@ import type { PageState, RunFingerprint } from '../page-api.ts';
 import { namePublicSite, PUBLIC_SITE } from '../share-panel.ts';
 import { type BrowserUser, expectPoll } from './browser-user.ts';
 import { test } from './fixtures.ts';
-import { ENTER_KEY, LEFT_KEY } from './tab.ts';
+import { ENTER_KEY, LEFT_KEY, TAB_KEY } from './tab.ts';
 
 const HEALTHY_CAPTION = 'cluster.healthy';
 const FIVE_NODES_CAPTION = 'cluster.nodes-down';
@@ -276,23 +276,28 @@ test('the talk draws a failover beside MySQL’s, and a repair at 1 TB', async (
 });
 
 test('a question during the talk is a detour, which leads back', async ({ visitor, site }) => {
-  await visitor.open(`${site.url}#q=talk&m=3`);
+  await visitor.open(`${site.url}#q=talk&m=3&present`);
+  await visitor.expectText('#tour blockquote', /\w/);
+  await visitor.tab.type(TAB_KEY);
   await visitor.click('Questions');
   await expectPoll(() => visitor.count('[role=option]')).toBeGreaterThan(20);
   await visitor.tab.click('mouse', () => document.querySelector('[role=option]')!, null);
   await expectPoll(() => visitor.count('[role=option]')).toBe(0);
   await visitor.expectText('#headline', /\?$/);
+  await visitor.tab.type(TAB_KEY);
   await visitor.click('Back to the talk');
   await visitor.expectText('#tour blockquote', /\w/);
-  expect(await visitor.evaluate(() => location.hash)).toBe('#q=talk&m=3');
+  expect(await visitor.evaluate(() => location.hash)).toBe('#q=talk&m=3&present');
 });
 
 test('the load changes with its slider, beside MySQL’s backlog', async ({ visitor, site }) => {
-  await visitor.open(`${site.url}#q=talk&m=13`);
+  await visitor.open(`${site.url}#q=failover`);
+  await visitor.speedUpPlayback();
+  await visitor.click('They tie');
   await visitor.expectCaption('faster.load');
-  await visitor.tab.drag(await visitor.pointsAlong(sliderNamed('Load'), [0.95, 0.5, 0.02]), () =>
-    visitor.waitUntilSettled(),
-  );
+  await visitor.waitUntilSettled();
+  const points = await visitor.pointsAlong('[aria-valuetext$="per second"]', [0.97, 0.6, 0.33]);
+  await visitor.tab.drag(points, () => visitor.waitUntilSettled());
   await expectPoll(() => visitor.count('[aria-valuetext="150 writes per second"]')).toBe(1);
   expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
 });

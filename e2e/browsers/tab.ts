@@ -35,6 +35,7 @@ export interface BrowserTab {
 
 /** WebDriver's code for the Enter key in typed text. */
 export const ENTER_KEY = '\uE006';
+export const TAB_KEY = '\uE004';
 /** The left arrow. Unlike Home, it moves the caret on a Mac too. */
 export const LEFT_KEY = '\uE012';
 

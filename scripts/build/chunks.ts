@@ -37,7 +37,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['text/subject.ts', 'text/time.ts', '../node_modules/zustand/esm/vanilla/shallow.mjs'],
     ...['locate-row', 'row-change', 'row-read'].map((name) => `analysis/requests/row/${name}.ts`),
     ...['app/run/opened-after-acts.ts', 'app/store/navigation/question-fragment.ts'],
-    ...['app/url/browser-url.ts', '../node_modules/d3-array/dist'],
+    ...['app/url/browser-url.ts', 'app/run/large-run.ts', '../node_modules/d3-array/dist'],
   ],
   player: ['web/shell/start-sandbox.ts'],
   // What the account of a run shares with the app, so that a first kill does not need it.
@@ -175,6 +175,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['app/account/account-feed.ts', 'app/account/replay/summary-choice.ts'],
     ...['analysis/account/without/act-effect.ts', 'app/ahead/prepared-run.ts'],
   ],
+  // Lessons, Compare and the Lab each need most of MySQL.
+  mirrored: ['scenario/compare/mirrored.ts', 'sim/mysql/view.ts', 'sim/mysql/recovery-view.ts'],
   'account-parts': ['web/sandbox/account/account-parts.ts'],
 };
 

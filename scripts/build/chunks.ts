@@ -168,15 +168,13 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ],
   // One request instead of four, because a head start has only five connections over HTTP/1.1.
   mirrored: [
-    'scenario/compare/fair-faults.ts',
+    ...['scenario/compare/fair-faults.ts', 'sim/mysql/view.ts', 'sim/mysql/recovery-view.ts'],
     ...['analysis/failover/mysql-phases.ts', 'analysis/failover/pile.ts'],
   ],
   'account-feed': [
     ...['app/account/account-feed.ts', 'app/account/replay/summary-choice.ts'],
     ...['analysis/account/without/act-effect.ts', 'app/ahead/prepared-run.ts'],
   ],
-  // Lessons, Compare and the Lab each need most of MySQL.
-  mirrored: ['scenario/compare/mirrored.ts', 'sim/mysql/view.ts', 'sim/mysql/recovery-view.ts'],
   'account-parts': ['web/sandbox/account/account-parts.ts'],
 };
 

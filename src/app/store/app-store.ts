@@ -46,7 +46,6 @@ export type {
   ResultTable,
   SqlHistoryEntry,
   SqlOutcome,
-  SqlResponseInfo,
   SqlSession,
 } from './sql-sessions.ts';
 export type { AnnouncementVerbosity } from './storage.ts';

@@ -29,7 +29,7 @@ export type ReplicaWait = NoteOf<'forward-answered' | 'read-admitted'> & {
   readonly kind: Statement['kind'];
 };
 
-export interface SqlResponseInfo {
+interface SqlResponseInfo {
   readonly from: ActorId;
   /** The simulated time from submission to reply. */
   readonly latencyUs: Micros;

@@ -7,8 +7,8 @@
  * are calibrated and which are results.
  */
 
-import { totalRecordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { AuroraMessage } from '../../sim/aurora/aurora-event.ts';
+import { totalRecordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { BaselineNote } from '../../sim/mysql/notes.ts';
 import { createWorld } from '../open.ts';

@@ -2,7 +2,7 @@ import { statementCpuUs } from '../../sim/aurora/access/vcpus.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { WriteBatchMessage } from '../../sim/aurora/messages/messages.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { totalRecordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import { INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../sim/database/ids.ts';

@@ -46,7 +46,10 @@ const ERROR_TOPICS: readonly (readonly [entryId: string, phrase: RegExp])[] = [
     'page own write',
     /\bforwarded\b|cannot forward|(?:with|no) write forwarding|forwarding (?:is|requires)|consistency level cannot|to the writer endpoint|replica to catch up/i,
   ],
-  ['page sql', /error in your SQL syntax|syntax error at or near|together with an aggregate|error\D{0,8}\d+ \(42/i],
+  [
+    'page sql',
+    /error in your SQL syntax|syntax error at or near|together with an aggregate|error\D{0,8}\d+ \(42/i,
+  ],
   ['page isolation', /(?:use|allow|level) (?:READ COMMITTED|REPEATABLE READ)/i],
   ['page inject', /crashed as requested|no fault was injected|has a dispatcher|holds no segments/i],
   [

@@ -1,6 +1,6 @@
 /**
- * Lets Node import the app's modules for the unit tests. Vitest's own module runner would compile
- * each file in another process, and turn every use of an import into a call, at 1.5 times the cost.
+ * Lets Node import the app's modules for the unit tests. Vitest's own module runner turns every use
+ * of an import into a call, and took 1.3 to 1.7 times the CPU time on two samples of the tests.
  */
 import { readFileSync } from 'node:fs';
 import { enableCompileCache, registerHooks } from 'node:module';

@@ -21,7 +21,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     // `links` would otherwise hold up `app` with a request for 2 kB of styles.
     ...['web/frame/seek-progress.module.css', 'web/tours/tour-bar.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
-    ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
+    ...['base/memoize.ts', 'sim/engine/assert.ts', 'sim/engine/result.ts'],
     // It shares this with `player`, which must not wait for it.
     'web/shell/module-of.ts',
   ],

@@ -6,6 +6,7 @@ import { getInstance } from '../../sim/aurora/view/view-actors.ts';
 import { instanceHealthView } from '../../sim/aurora/view/view-instances.ts';
 import { hostOfSegment, INITIAL_WRITER_ID, replicaId } from '../../sim/aurora/volume/topology.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
+import { isRoutineEvent } from '../events/routine-event.ts';
 import { readAuroraPhases, startAuroraPhases } from './aurora-phases.ts';
 import type { AuroraRecording, InstanceState, Recorder, ServedPage } from './model.ts';
 import { auroraPile } from './pile.ts';
@@ -50,6 +51,8 @@ export function recordAurora(timeline: Timeline<AuroraSystem>): Recorder<AuroraR
 
   const sampleUntil = sampleStates(timeline, {
     onEvent,
+    isIdle: (event) =>
+      isRoutineEvent(event) && !event.notes.some(({ type }) => type === 'coalesced'),
     statusOf,
     state: () => ({
       writer: instance(INITIAL_WRITER_ID),

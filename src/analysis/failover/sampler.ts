@@ -44,6 +44,8 @@ export class CommitTally {
 
 interface StateSource<S extends System, State> {
   onEvent(event: SimEvent<S>): void;
+  /** True if the event cannot have changed the state. */
+  isIdle?(event: SimEvent<S>): boolean;
   statusOf(id: string): InstanceState['status'];
   state(): State;
 }
@@ -59,22 +61,25 @@ export function sampleStates<S extends System, State extends SideState>(
   const step = (untilUs: Micros) => (nextUs() <= untilUs ? timeline.stepForward() : null);
   const hasNewStatus = ({ id, status }: InstanceState, receiver: string): boolean =>
     id === receiver && source.statusOf(id) !== status;
-  let sampledUs = 0;
+  let [sampledUs, isCurrent] = [0, true];
+  function sample(timeUs: Micros): void {
+    const state = isCurrent ? latest : source.state();
+    [sampledUs, isCurrent] = [timeUs, true];
+    if (deepEqual(state, latest)) return;
+    samples.push({ timeUs, state });
+    latest = state;
+  }
   return function* (untilUs) {
     for (let event = step(untilUs); event; event = step(untilUs)) {
       source.onEvent(event);
+      isCurrent &&= source.isIdle?.(event) ?? false;
       const { timeUs, count, envelope } = event;
       if (count % EVENTS_PER_SLICE === 0) yield;
       const isDue =
         nextUs() >= sampledUs + SAMPLE_INTERVAL_US ||
         hasNewStatus(latest.writer, envelope.to) ||
         hasNewStatus(latest.target, envelope.to);
-      if (!isDue) continue;
-      sampledUs = timeUs;
-      const state = source.state();
-      if (deepEqual(state, latest)) continue;
-      samples.push({ timeUs, state });
-      latest = state;
+      if (isDue) sample(timeUs);
     }
     return [...samples];
   };

@@ -85,6 +85,7 @@ export class SummaryFeed {
         now.selection === before.selection &&
         pinnedGroupOf(now) === pinnedGroupOf(before) &&
         now.hidesTools === before.hidesTools &&
+        now.screen.kind === before.screen.kind &&
         now.leftStatement === before.leftStatement &&
         now.followedTxn === before.followedTxn;
       if (same) return;
@@ -203,8 +204,8 @@ export class SummaryFeed {
       window ??= narrator.rowsAroundPlayhead(player, matchesFilter);
       return window;
     };
-    // The first screen has its own captions, and the search for a key event can simulate thousands.
-    if (store.getState().screen.kind === 'first') return { caption: '', undoCaption: '' };
+    // Other screens have their own captions, and the search for a key event can simulate thousands.
+    if (store.getState().screen.kind !== 'workbench') return { caption: '', undoCaption: '' };
     return {
       caption: this.#narrator.lastKeyEventRow(player)?.sentence ?? '',
       undoCaption: this.#narrator.undoneRow(player)?.sentence ?? '',

@@ -4,6 +4,7 @@
  * links, so this file needs no simulator code.
  */
 import { strFromU8, strToU8 } from 'fflate';
+import { createMemo } from '../../base/memoize.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { checkFormatVersion, FORMAT_VERSION } from '../links/versions.ts';
 import { fromBase64Url, toBase64Url } from '../packing/base64url.ts';
@@ -65,9 +66,7 @@ function parsePackedJson(json: string): Result<Tour> {
   }
 }
 
-/** Reverses `packTour`. The moments' links are not validated. */
-export function unpackTour(body: string): Result<Tour> {
-  if (body === TALK_BODY) return unpackTour(PACKED_TALK);
+function unpackBody(body: string): Result<Tour> {
   if (/^\d*(\.[a-z]?\.?)?$/.test(body)) return err(LINK_TRUNCATED_MESSAGE);
   const version = checkFormatVersion('tour', Number.parseInt(body, 10));
   if (!version.ok) return version;
@@ -78,6 +77,12 @@ export function unpackTour(body: string): Result<Tour> {
   if (checksum(json) === expected) return parsePackedJson(json);
   return err(json.endsWith(']]') ? LINK_DAMAGED_MESSAGE : LINK_TRUNCATED_MESSAGE);
 }
+
+const lastUnpacked = createMemo<Result<Tour>>();
+
+/** Reverses `packTour`, once for all that read a page's link. The moments' links are not validated. */
+export const unpackTour = (body: string): Result<Tour> =>
+  lastUnpacked([body], () => unpackBody(body === TALK_BODY ? PACKED_TALK : body));
 
 export interface TourFragment {
   /** The packed tour, or `TALK_BODY`. */

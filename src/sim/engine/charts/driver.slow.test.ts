@@ -131,7 +131,7 @@ describe('the drivers', () => {
       return reference(...args);
     });
     const { snapshot, context } = startMachine(allFeaturesMachine, undefined);
-    for (const type of ['OTHER', 'INHERITED', 'LOOK', 'NEVER'])
+    for (const type of ['OTHER', 'INHERITED', 'LOOK', 'NEVER', 'NOTHING'])
       driver(allFeaturesMachine, snapshot, context, { type });
     expect(referenceCalls).toBe(0);
   });

@@ -152,7 +152,9 @@ export function createCompiledDriver(
     const plan = plans.find(machine, snapshot, event.type);
     if (plan === 'interpret') return reference(machine, snapshot, context, event);
     const branch = selectBranch(plan, context, event);
-    if (branch === undefined) return { snapshot, context, effects: NO_EFFECTS, accepted: false };
+    // XState does not count a transition that has neither a target nor an action.
+    if (!branch?.hasTarget && !branch?.rule)
+      return { snapshot, context, effects: NO_EFFECTS, accepted: false };
     if (!branch.hasTarget) return applyRule(snapshot, branch.rule, context, event);
     // Drop the context, so that the cache does not keep the state of a finished run alive.
     branch.to ??= {
@@ -288,7 +290,7 @@ function branchFor(machine: AnyStateMachine, transition: AnyTransitionDefinition
   const rule = actions.length === 0 ? null : ruleOfAction(actions[0]);
   const hasTarget = target !== undefined;
   if (guard === undefined || rule === undefined || actions.length > 1) return null;
-  if (hasTarget ? !hasNoImplicitBehavior(machine.root) : rule === null) return null;
+  if (hasTarget && !hasNoImplicitBehavior(machine.root)) return null;
   return { guard, rule, hasTarget, to: null };
 }
 

@@ -34,6 +34,7 @@ import { STORY_BENCHMARK } from './story.ts';
 import { TERABYTE_BENCHMARKS } from './terabyte.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
 import { BURST_BENCHMARKS } from './waits/burst.ts';
+import { INTERFACE_BENCHMARKS } from './waits/interfaces.ts';
 import { LONG_RUN_BENCHMARKS } from './waits/long-runs.ts';
 import { PICTURE_BENCHMARKS } from './waits/pictures.ts';
 import { TOOL_BENCHMARKS } from './waits/tools.ts';
@@ -77,6 +78,7 @@ const allBenchmarks = [
   ...TERABYTE_BENCHMARKS,
   ...PICTURE_BENCHMARKS,
   ...WAIT_BENCHMARKS,
+  ...INTERFACE_BENCHMARKS,
   ...PASS_BENCHMARKS,
   ...LONG_RUN_BENCHMARKS,
   ...BURST_BENCHMARKS,

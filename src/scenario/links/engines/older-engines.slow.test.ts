@@ -7,6 +7,7 @@ import BY_ENGINE_8 from './engine-8.json' with { type: 'json' };
 import REPLICAS_BY_11 from './engine-11.json' with { type: 'json' };
 import REPLICAS_BY_12 from './engine-12.json' with { type: 'json' };
 import FAILOVERS_BY_13 from './engine-13.json' with { type: 'json' };
+import BY_ENGINE_14 from './engine-14.json' with { type: 'json' };
 import { RECORDED_RUNS, replayHash, runOf } from './older-engines.testkit.ts';
 
 it.each(RECORDED_RUNS.filter(({ isSampled }) => !isSampled))(
@@ -26,8 +27,8 @@ it.each(
   expect(timeline.hash()).toBe(hash);
 });
 
-/** Releases 1.6.0, 1.7.0 and 2.0.0 made these links, whose replicas each engine treats differently. */
-it.each([...REPLICAS_BY_11, ...REPLICAS_BY_12, ...FAILOVERS_BY_13])(
+/** Releases 1.6.0 to 3.0.0 made these links, each for what its engine changed. */
+it.each([...REPLICAS_BY_11, ...REPLICAS_BY_12, ...FAILOVERS_BY_13, ...BY_ENGINE_14])(
   'a link reproduces the recorded hash when $says',
   ({ link, untilMs, hash }) => {
     const timeline = createTimeline(runOf(link));

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { rowChangeOf } from '../../analysis/requests/row/row-change.ts';
 import { describeFate } from '../../analysis/wording/fate.ts';
 import { fateOf } from '../../analysis/writes/write-fate.ts';
+import { createHomeRun } from '../../scenario/home-run.ts';
 import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
 import { runToCompletion } from '../clock/sliced-task.ts';
@@ -258,6 +259,17 @@ describe('stepping through a read', () => {
       expect(screen.seen()).toMatchObject({ id: 'result.kept', claim: { valueRead: 'hello' } });
     },
   );
+
+  it.each([
+    [{ op: 'crash-zone', az: 'C' }, ['A1'], 'A1, C1, and C2 are down'],
+    [{ op: 'crash-zone', az: 'C' }, ['A1', 'A2'], 'Four nodes are down'],
+  ] as const)('does not count the hidden spares after %j and %j', async (act, ids, text) => {
+    const screen = await openAtStep(5, createHomeRun());
+    await checkedPress(screen);
+    screen.player.executeAct(act);
+    await screen.click(...ids);
+    expect(screen.seen().headline).toContain(text);
+  });
 
   it('fails with its replica', async () => {
     const screen = await openAtStep(5);

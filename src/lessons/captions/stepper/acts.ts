@@ -2,7 +2,7 @@ import { describeHosts, machineResult, zoneResult } from '../../../analysis/word
 import { droppedMessageName } from '../../../analysis/wording/faults.ts';
 import type { ActOf, CommandOp, SlowdownOp } from '../../../scenario/acts/act-families.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { ClusterView, HostView } from '../../../sim/aurora/view/view.ts';
 import type { NodeOrInstanceView } from '../../../status/components/nodes.ts';
 import {
   claimStates,
@@ -55,9 +55,17 @@ export function stepActKind(act: Act): 'fault' | 'repair' | null {
 export const isInstanceAct = ({ view }: StepMoment<unknown>, act: Act): boolean =>
   act.op === 'add-instance' || ('target' in act && !!findInstanceView(view, act.target));
 
+/** The picture does not show the spare nodes of a zone that has failed. */
+const isHiddenSpare = (view: ClusterView, { segments, az }: HostView): boolean =>
+  segments.length === 0 && !hostsInZone(view, az).some(isNodeReachable);
+
 /** Several kills in one instant are one step, so the result lists the nodes that have failed alike. */
 function nodeResult(view: ClusterView, node: NodeOrInstanceView, act: Act): Clause {
-  const alike = view.hosts.filter((host) => nodeStatus(host).name === nodeStatus(node).name);
+  const alike = view.hosts.filter(
+    (host) =>
+      nodeStatus(host).name === nodeStatus(node).name &&
+      (host.id === node.id || !isHiddenSpare(view, host)),
+  );
   return 'role' in node || isNodeReachable(node) || alike.length === 1
     ? { text: capitalize(machineResult(view, node, act)), claim: claimStates([node]) }
     : { text: capitalize(describeHosts(alike)), claim: claimStates(alike) };

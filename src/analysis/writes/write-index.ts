@@ -4,6 +4,7 @@
  */
 
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import { type Act, isWordUpdate } from '../../sim/aurora/intervention.ts';
 import type { QueryMessage } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -69,7 +70,7 @@ export class WriteIndex {
   /** The writes since the last recovery, in the order of their last records in each group. */
   readonly #byGroup = new Map<GroupId, Slot[]>();
   #word: Statement | undefined;
-  #isWordNext = false;
+  #lastAct: Act | undefined;
 
   /**
    * Of the workload's finished writes, at least the last `recentCount` are kept. If that is 0, only the
@@ -112,7 +113,7 @@ export class WriteIndex {
     copy.lostCommits = this.lostCommits.copy();
     copy.#nextId = this.#nextId;
     copy.#word = this.#word;
-    copy.#isWordNext = this.#isWordNext;
+    copy.#lastAct = this.#lastAct;
     copy.#reset(keptWrites(this.all, this.#recentCount, this.#word));
     return copy;
   }
@@ -122,9 +123,8 @@ export class WriteIndex {
     if (this.#changed.size > 0) this.#changed.clear();
     if (message.type === 'INTERVENTION') {
       const { act } = message.intervention;
-      // A word's UPDATE comes right after the act that reserves its row.
-      if (this.#isWordNext && act.op === 'sql') this.#word = act.statements[0];
-      this.#isWordNext = act.op === 'reserve-row';
+      if (isWordUpdate(this.#lastAct, act)) this.#word = act.statements[0];
+      this.#lastAct = act;
     }
     // A patched writer resends the queries that it has held to itself.
     if (message.type === 'QUERY' && from !== to) this.#readQuery(message, event);

@@ -1,5 +1,5 @@
 /** Finds the reader's words in a run, so that a link needs nothing else to name them. */
-import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { type Act, type Intervention, isWordUpdate } from '../../sim/aurora/intervention.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
@@ -23,11 +23,10 @@ export function wordOfStatement(statement: Statement | undefined): string | null
 export const wordOfAct = (act: Act): string | null =>
   act.op === 'sql' ? wordOfStatement(act.statements[0]) : null;
 
-/** A word's UPDATE comes right after the act that reserves its row. Typed SQL reserves none. */
 export const writtenWords = (interventions: readonly Intervention[]): readonly WrittenWord[] =>
   interventions.flatMap((update, k) => {
     const [before, { act }] = [interventions[k - 1]?.act, update];
-    if (before?.op !== 'reserve-row' || act.op !== 'sql') return [];
+    if (before?.op !== 'reserve-row' || !isWordUpdate(before, act)) return [];
     const [word, [statement]] = [wordOfAct(act), act.statements];
     return word && statement?.kind === 'update'
       ? { word, id: before.id, session: act.session, update, statement }

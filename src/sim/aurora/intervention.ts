@@ -160,3 +160,14 @@ export const isDropAct = (act: Act): act is DropAct =>
   act.op === 'drop-redo' || act.op === 'drop-ack';
 
 export type SqlAct = Extract<Act, { readonly op: 'sql' }>;
+
+/**
+ * True for the UPDATE of the reader's word, which comes right after the act that reserves its row.
+ * Typed SQL reserves none. Row 0 stands for any key that is not a small integer.
+ */
+export function isWordUpdate(before: Act | undefined, act: Act): act is SqlAct {
+  const statement = act.op === 'sql' ? act.statements[0] : undefined;
+  if (before?.op !== 'reserve-row' || statement?.kind !== 'update') return false;
+  const { id } = before;
+  return id === 0 || statement.where.some((each) => 'value' in each && Number(each.value) === id);
+}

@@ -43,7 +43,7 @@ async function clickAndWait(control: HTMLElement, selector: string): Promise<voi
   const isBusy = () =>
     [...document.querySelectorAll('progress, [aria-busy=true], [data-loading]')].some((each) =>
       each.checkVisibility(),
-    ) || window.redoscope?.state().state === 'seeking';
+    ) || Object(window.redoscope?.state()).state === 'seeking';
   control.click();
   do await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
   while (!document.querySelector(selector) || isBusy());

@@ -182,7 +182,7 @@ it('prepares each load of the failover’s slider, and its crash', async () => {
   await move(1);
   await read();
   for (const step of [2, 3, 0]) {
-    expect(await eventsDuring(() => app.questions.setSlider(0, step))).toBe(0);
+    expect(await eventsDuring(() => app.questions.setSlider(0, step))).toBeLessThan(MAX_EVENTS);
     expect(caption().id).toBe('faster.load');
     expect(await eventsDuring(() => move(1))).toBeLessThan(2 * MAX_EVENTS);
     expect(caption().id).toBe('faster.wait');

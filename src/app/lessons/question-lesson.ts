@@ -99,7 +99,7 @@ export class QuestionLesson implements Lesson {
   }
 
   #resume(route: RunRoute, question: Question | null, afterSeek?: () => void): void {
-    const sliderSteps = sliderStepsFromLink(route.ui, question?.runSlider);
+    const sliderSteps = sliderStepsFromLink(route.ui);
     const guide = guideStateOf(route, question);
     const { word } = route.ui;
     if (typeof word === 'string') this.#deps.word.setState(cleanWord(word));
@@ -206,7 +206,7 @@ export class QuestionLesson implements Lesson {
     return {
       ...(checked && { checked: formatPosition(checked) }),
       ...(word !== null && { word }),
-      ...sliderStepsToLink(sliderSteps, questions.unzoomedQuestion?.runSlider),
+      ...sliderStepsToLink(sliderSteps),
       ...(zoom !== null && { zoom }),
       ...guideStateToLink(questions.guide.state),
     };

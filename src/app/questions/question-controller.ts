@@ -198,7 +198,8 @@ export class QuestionController {
     this.question === null || (this.#playback.isAtOpening() && !this.guide.canGoBack());
 
   setSlider(slider: number, step: number): void {
-    this.#deps.store.getState().setSliderStep(slider, step);
+    if (this.question?.slideTo) this.guide.slide(step);
+    else this.#deps.store.getState().setSliderStep(slider, step);
     this.refresh();
   }
 

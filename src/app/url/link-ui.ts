@@ -1,7 +1,6 @@
 /** Converts the view settings of a screen, such as its selection and panel, to and from a link. */
 
 import { replaySettings } from '../../analysis/lab/replay-settings.ts';
-import type { Question } from '../../lessons/kit/question.ts';
 import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -69,24 +68,11 @@ const isIndexBelow = (value: unknown, limit: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < limit;
 
 /** Parses a question's slider positions. An empty entry becomes -1, the default. */
-export function sliderStepsFromLink(
-  ui: LinkUiSettings,
-  runSlider?: Question['runSlider'],
-): readonly number[] {
-  if (runSlider)
-    return runSlider.values.flatMap((value, step) => (value === ui[runSlider.key] ? step : []));
-  const { set } = ui;
-  return typeof set === 'string' ? set.split(',').map((step) => Number(step || -1)) : [];
-}
+export const sliderStepsFromLink = ({ set }: LinkUiSettings): readonly number[] =>
+  typeof set === 'string' ? set.split(',').map((step) => Number(step || -1)) : [];
 
-export function sliderStepsToLink(
-  steps: readonly number[],
-  runSlider: Question['runSlider'],
-): LinkUiSettings {
-  if (!runSlider) return steps.length > 0 ? { set: steps.join() } : {};
-  const value = runSlider.values[steps[0] ?? -1];
-  return value === undefined ? {} : { [runSlider.key]: value };
-}
+export const sliderStepsToLink = (steps: readonly number[]): LinkUiSettings =>
+  steps.length > 0 ? { set: steps.join() } : {};
 
 /** Applies a link's view settings, playback rate and theme to its screen, which must be open. */
 export function applyLinkUi(

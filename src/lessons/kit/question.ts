@@ -155,8 +155,8 @@ export interface QuestionCaption extends CaptionText {
 export interface QuestionMoment {
   readonly run: Run;
   readonly position: Position;
-  /** True while the player is on its way to a distant position. */
-  readonly isSeeking?: boolean;
+  /** Set while the player is on its way to a distant position. */
+  readonly seeksTo?: Position | undefined;
   readonly view: ClusterView;
   /** The most recently written protection group. */
   readonly group: GroupView;
@@ -259,12 +259,6 @@ export interface Question {
   readonly isGuided?: true;
   /** If set, the wheel and a pinch do not replace the picture with another zoom level. */
   readonly hasFixedZoom?: true;
-  /**
-   * Set if the question's only slider chooses among runs. Links store its value under `key`, in place
-   * of `set`. Going back resets it, because each earlier step has its own run. Any of those runs tests
-   * the prediction.
-   */
-  readonly runSlider?: { readonly key: string; readonly values: readonly number[] };
   readonly chapter?: ChapterPlace;
   /** Says that the run breaks one of Aurora's rules on purpose. It stays above every headline. */
   warning?(run: Run): string | undefined;
@@ -283,6 +277,8 @@ export interface Question {
   lineAfter?(act: Act, moment: QuestionMoment): ActionLine | undefined;
   /** Returns the run to show when the reader moves the picture's slider to `value`. */
   dragTo?(moment: QuestionMoment, value: number): QuestionOpening;
+  /** Set if the caption's only slider chooses among runs. Any of them tests the prediction. */
+  slideTo?(moment: QuestionMoment, step: number): QuestionOpening;
   /** Returns the reader's word if `run` has written it. */
   wordIn?(run: Run): string | undefined;
   /** Lets a link hold the result of a `looksAhead` action, as the position from which to repeat it. */

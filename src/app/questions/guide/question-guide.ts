@@ -202,6 +202,18 @@ export class QuestionGuide {
     });
   }
 
+  /** Opens the run that the caption's slider chooses. The reader's prediction stands. */
+  slide(step: number): void {
+    const { player, actions, runner, question } = this.#deps;
+    const opening = question()?.slideTo?.(runner.moment(), step);
+    if (!opening) return;
+    const trail = this.#place.saved.trail.filter(({ isAsking }) => isAsking);
+    player.batch(() => {
+      this.restore({ ...this.#place.saved, leadIn: null, trail });
+      actions.openRun(opening, question());
+    });
+  }
+
   /** Returns to the previous step, and undoes the acts that followed it. */
   async back(): Promise<void> {
     const { player } = this.#deps;
@@ -223,7 +235,6 @@ export class QuestionGuide {
     const { choice, followUp } = isAsking ? START_STATE : this.#place.saved;
     const returnToStep = () => {
       player.pause();
-      if (this.#deps.question()?.runSlider) this.#deps.runner.choose([]);
       return step ? this.#returnTo(step) : undoAndReturn(player) || reopen(this.#deps);
     };
     await this.#move(

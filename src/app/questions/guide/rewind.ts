@@ -20,7 +20,6 @@ export interface RewindDeps extends QuestionDeps {
     moment(): QuestionMoment;
     caption(): QuestionCaption | null;
     runAction(action: QuestionAction): Promise<void>;
-    choose(sliderSteps: readonly number[]): void;
     refresh(): void;
   };
 }

@@ -64,7 +64,7 @@ export const isFollowUpDue = (
 ): boolean => followUp.isDue(moment) && followUp.observe(notesSoFar(player), moment) === null;
 
 function isTestedIn(question: Question, { run }: QuestionMoment): boolean {
-  if (question.runSlider) return true;
+  if (question.slideTo) return true;
   const first = question.opening(undefined, question.wordIn?.(run));
   // A link from an earlier release opens the same test with its own engine.
   const [own, usual] = [question.opening(run), first].map(

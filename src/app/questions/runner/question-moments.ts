@@ -79,7 +79,7 @@ export class QuestionMoments {
     const isCurrent =
       cached?.view === view &&
       cached.run === player.run() &&
-      cached.isSeeking === isSeeking &&
+      !!cached.seeksTo === isSeeking &&
       (player.isPlaying() || comparePositions(cached.position, player.position()) === 0);
     if (isCurrent) return cached;
     // An incident shows no single request, and plays hundreds of events in each frame.
@@ -94,7 +94,7 @@ export class QuestionMoments {
     this.#moment = {
       run: player.run(),
       position: player.position(),
-      isSeeking,
+      seeksTo: isSeeking ? player.destination() : undefined,
       view,
       group: groupOrFirst(view, lastWrittenGroupId(view)),
       get write() {

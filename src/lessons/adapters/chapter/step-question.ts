@@ -167,7 +167,7 @@ function createStepQuestion(chapter: Chapter, index: number): Question {
    * frames, so the introduction is shown during a seek.
    */
   const outsideCaption = (moment: QuestionMoment): QuestionCaption =>
-    moment.isSeeking
+    moment.seeksTo
       ? { ...intro, action: { ...restart, label: step.action.label } }
       : changedRunCaption(moment, restart);
 

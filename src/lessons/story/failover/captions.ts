@@ -55,7 +55,7 @@ export function loadText({ aurora, mysql }: FailoverRecordings): CaptionText {
       ...(wasAtPeak && { mysql: { crashesAtPeak: true } }),
     },
     headline: isLevel
-      ? 'At this load, MySQL’s backlog is as low as Aurora’s.'
+      ? 'At this load, MySQL’s backlog is no larger than Aurora’s.'
       : 'MySQL’s backlog grows with the load. Aurora’s stays low.',
     detail: `A backlog is redo that no stored page has yet.${wasAtPeak ? ' We crash at its peak, MySQL’s worst moment.' : ''}`,
     subject: { parts: ['figure:aurora-piles', 'figure:mysql-pile'], phrase: 'MySQL’s backlog' },

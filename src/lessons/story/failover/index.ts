@@ -7,27 +7,16 @@
  * the reader's steps. This file chooses the caption.
  */
 
+import type { FailoverModel } from '../../../analysis/failover/model.ts';
 import { failoverModelAt } from '../../../analysis/failover/model-at.ts';
 import { createFailoverRenderer } from '../../../graphics/scene/failover/failover-renderer.ts';
-import type { Run } from '../../../scenario/run.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { Prediction, Question, QuestionCaption, QuestionMoment } from '../../kit/question.ts';
 import { wordIn } from '../word-run.ts';
-import { loadText, openedText, PROMPT } from './captions.ts';
-import { crashLeg, type Leg, legsOf, playLeg } from './legs.ts';
+import { openedText, PROMPT } from './captions.ts';
+import { type Leg, legsOf, playLeg } from './legs.ts';
 import { recordInAdvance, recordingsAt, resultsAt } from './recordings.ts';
-import {
-  chosenRun,
-  END_US,
-  LOAD_SLIDER,
-  loadInput,
-  opening,
-  openingAt,
-  owns,
-  planOf,
-  runsByLoad,
-} from './run.ts';
+import { END_US, loadInput, opening, owns, planOf, runsByLoad, slideTo } from './run.ts';
 
 const CHOICES = { aurora: 'Aurora', mysql: 'MySQL', tie: 'They tie' };
 /** The picture shows tenths of a second. */
@@ -69,48 +58,36 @@ const PENDING: QuestionCaption = {
   action: { label: 'Continue' },
 };
 
-/** The slider has chosen another load. The picture shows its burst, and the crash opens its run. */
-function otherLoadCaption(moment: QuestionMoment, run: Run): QuestionCaption {
-  const [recordings, inputs] = [recordingsAt(moment, run), [loadInput(moment)]];
-  if (!recordings) return { ...PENDING, inputs };
-  const leg = crashLeg(planOf(run));
-  const { until, ...action } = playLeg(leg, leg.fromUs);
-  const opensRun = { ...openingAt(run, leg.fromUs), until };
-  return { ...loadText(recordings), inputs, action: { ...action, opensRun } };
-}
-
 function caption(moment: QuestionMoment): QuestionCaption {
-  const [nowUs, run] = [moment.position.timeUs, chosenRun(moment)];
-  if (run !== moment.run) return otherLoadCaption(moment, run);
-  const [recordings, results] = [recordingsAt(moment, run), resultsAt(moment)];
-  if (moment.isSeeking) return PENDING;
-  const leg = legsOf(planOf(run), results).find(({ toUs }) => nowUs < toUs);
-  const inputs = [loadInput(moment)];
+  const { run, seeksTo, position } = moment;
+  const [plan, nowUs, inputs] = [planOf(run), (seeksTo ?? position).timeUs, [loadInput(run)]];
+  const [recordings, results] = [recordingsAt(moment), resultsAt(moment)];
+  // The slider must keep its drag while the chosen load opens.
+  if (seeksTo && nowUs !== plan.crashUs - 1) return PENDING;
+  const leg = legsOf(plan, results).find(({ toUs }) => nowUs < toUs);
   if (!leg) return results ? { ...openedText(results), inputs, isAnswered: true } : PENDING;
   if (!leg.text || nowUs > (leg.textUntilUs ?? leg.toUs)) return underWayCaption(leg, moment);
-  if (!recordings) return PENDING;
+  if (!recordings) return { ...PENDING, inputs };
   return { ...leg.text(recordings, moment), inputs, action: playLeg(leg, nowUs) };
-}
-
-/** Another load shows the end of its burst. The open run stays on screen while that is being simulated. */
-function modelAt(moment: QuestionMoment, shownUs: Micros) {
-  const run = chosenRun(moment);
-  const burst = run !== moment.run && recordingsAt(moment, run);
-  return burst
-    ? failoverModelAt(burst, planOf(run).crashUs - 1)
-    : failoverModelAt(recordingsAt(moment, moment.run), shownUs);
 }
 
 const createRenderer: Question['createRenderer'] = (measure) => {
   const render = createFailoverRenderer(measure);
-  return (moment, viewport, display) => render(modelAt(moment, display.shownUs), viewport, display);
+  let model: FailoverModel | undefined;
+  return (moment, viewport, display) => {
+    const recordings = recordingsAt(moment);
+    // The last load stays on screen while another is being simulated.
+    if (recordings || !model)
+      model = failoverModelAt(recordings, moment.seeksTo?.timeUs ?? display.shownUs);
+    return render(model, viewport, display);
+  };
 };
 
 export const question: Question = {
   steps: ['Predict', 'Load', 'Crash', 'Recovery', 'Result'],
   prediction,
   hasFixedZoom: true,
-  runSlider: LOAD_SLIDER,
+  slideTo,
   opening,
   preparation: { endUs: END_US, fillCaches: recordInAdvance, variantsOf: runsByLoad },
   owns,

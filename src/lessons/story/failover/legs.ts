@@ -82,7 +82,7 @@ const LINES = {
   },
 } as const satisfies Readonly<Record<string, ActionLine>>;
 
-export const crashLeg = ({ crashUs }: Plan): Leg => ({
+const crashLeg = ({ crashUs }: Plan): Leg => ({
   text: loadText,
   textUntilUs: crashUs - 1,
   label: 'Crash both',

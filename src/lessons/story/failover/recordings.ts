@@ -10,7 +10,7 @@ import type { AuroraSystem } from '../../../sim/aurora/aurora-event.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import { wordFor } from '../word-run.ts';
-import { chosenRun, END_US, owns, type Plan, planOf, runsByLoad } from './run.ts';
+import { END_US, owns, type Plan, planOf, runsByLoad } from './run.ts';
 
 type Stage = 'burst' | 'whole';
 
@@ -58,18 +58,14 @@ export function* recordInAdvance(run: Run) {
   for (const each of runsByLoad(run)) yield* record(jobOf(each), 'burst');
 }
 
-/** Returns what has been recorded of `run`, and starts on whatever else the moment needs. */
-export function recordingsAt(moment: QuestionMoment, run: Run): FailoverRecordings | null {
-  const needs = [
-    [jobOf(chosenRun(moment)), 'burst'],
-    [jobOf(moment.run), 'whole'],
-  ] as const;
-  for (const [job, stage] of needs) {
+/** Returns what has been recorded of the open run, and starts on its next stage. */
+export function recordingsAt(moment: QuestionMoment): FailoverRecordings | null {
+  const job = jobOf(moment.run);
+  for (const stage of ['burst', 'whole'] as const) {
     if (!job[stage]) moment.computeInBackground(() => record(job, stage), [job, stage]);
     if (!job[stage]) break;
   }
-  const { whole, burst } = jobOf(run);
-  return whole ?? burst ?? null;
+  return job.whole ?? job.burst ?? null;
 }
 
 export type Results = FailoverRecordings &
@@ -80,6 +76,6 @@ const hasResults = (recordings: FailoverRecordings | null): recordings is Result
 
 /** Returns the open run's recordings once both failovers are over. */
 export function resultsAt(moment: QuestionMoment): Results | null {
-  const recordings = recordingsAt(moment, moment.run);
+  const recordings = recordingsAt(moment);
   return hasResults(recordings) ? recordings : null;
 }

@@ -94,14 +94,14 @@ export const owns = memoize(
     deepEqual(run, withPlan(run, planOf(run))),
 );
 
-/** The slider changes only the picture, until the crash opens the chosen run. */
-export const LOAD_SLIDER = { key: 'load', values: PLANS.map(({ perSecond }) => perSecond) };
+/** Another load opens at the end of its burst. */
+export function slideTo({ run }: QuestionMoment, step: number): QuestionOpening {
+  const chosen = runsByLoad(run)[step] ?? run;
+  return openingAt(chosen, planOf(chosen).crashUs - 1);
+}
 
-export const chosenRun = ({ run, sliderSteps: [step = -1] }: QuestionMoment): Run =>
-  runsByLoad(run)[step] ?? run;
-
-export const loadInput = (moment: QuestionMoment): QuestionInput => ({
+export const loadInput = (run: Run): QuestionInput => ({
   label: 'Load',
-  steps: LOAD_SLIDER.values.map((perSecond) => `${formatNumber(perSecond)} writes per second`),
-  selectedIndex: runsByLoad(moment.run).indexOf(chosenRun(moment)),
+  steps: PLANS.map(({ perSecond }) => `${formatNumber(perSecond)} writes per second`),
+  selectedIndex: runsByLoad(run).indexOf(run),
 });

@@ -78,6 +78,8 @@ export class Reader {
     await this.#press(() => this.app.questions.guide.choose(choice));
   }
 
+  slide = (step: number) => this.#press(async () => this.app.questions.setSlider(0, step));
+
   async takeOption(label: string): Promise<void> {
     const { options = [], otherActions = [] } = this.step;
     const option = [...options, ...otherActions].find((each) => each.label === label);

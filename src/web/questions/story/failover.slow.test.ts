@@ -50,10 +50,10 @@ it('crashes each load at its last peak, which puts the replays in order', async 
   const reader = await openAtEnd();
   const replays: number[] = [];
   for (const [step, { perSecond }] of PLANS.entries()) {
-    reader.app.questions.setSlider(0, step);
-    const { id, claim, headline, detail, action } = reader.step;
-    expect(headline.includes('as low as'), `${perSecond}`).toBe(perSecond === 30);
-    const { run } = action!.opensRun!;
+    await reader.slide(step);
+    const { id, claim, headline, detail } = reader.step;
+    expect(headline.includes('no larger'), `${perSecond}`).toBe(perSecond === 30);
+    const run = reader.app.player.run();
     expect([id, claim.mysql, detail]).toEqual([
       'faster.load',
       { crashesAtPeak: true },
@@ -62,7 +62,7 @@ it('crashes each load at its last peak, which puts the replays in order', async 
     expect(
       findRunMismatches(
         { mysql: { ...claim.mysql, writesPerSecond: perSecond } },
-        { ...reader.app.questions.moment(), run },
+        reader.app.questions.moment(),
       ),
     ).toEqual([]);
     for (const next of STOPS.slice(2)) {
@@ -94,23 +94,29 @@ it.each(PLANS)(
   },
 );
 
-it('changes the load without touching the open run, keeps it in a link, and resets it on the way back', async () => {
+it('opens the run of another load, so that the tools and a link show what the picture shows', async () => {
   const reader = await Reader.open('failover');
   await reader.choose(0);
-  const run = reader.app.player.run();
-  reader.app.questions.setSlider(0, 1);
-  expect(reader.app.player.run()).toBe(run);
+  await reader.next();
+  const { player, questions } = reader.app;
+  const slid = reader.slide(1);
+  expect(shownLoad(reader)).toBe('150 writes per second');
+  await slid;
+  expect([player.run(), player.position().timeUs, questions.guide.step().index]).toEqual([
+    createRun('hello', PLANS[1]!),
+    PLANS[1]!.crashUs - 1,
+    1,
+  ]);
   const reloaded = await reader.reload();
   expect([reloaded.step.id, shownLoad(reloaded)]).toEqual(['faster.load', '150 writes per second']);
   await reader.next();
   await reader.next();
-  expect([reader.step.verdict?.kind, shownLoad(reader)]).toEqual([
-    'right',
-    '150 writes per second',
-  ]);
+  expect(reader.step.verdict?.kind).toBe('right');
   await reader.back();
   await reader.back();
-  expect([reader.step.id, shownLoad(reader)]).toEqual(['faster.load', '1,500 writes per second']);
+  expect([reader.step.id, shownLoad(reader)]).toEqual(['faster.load', '150 writes per second']);
+  await reader.back();
+  expect(reader.step.id).toBe('faster.prompt');
 });
 
 it.each([
@@ -134,20 +140,6 @@ it.each([
     expect(caption.inputs).toMatchObject([{ selectedIndex: 3 }]);
   },
 );
-
-it('stores the load under `load`, and ignores one that the slider lacks', async () => {
-  const open = (load: number) => {
-    const link = openingAt(createRun('hello', PLANS[3]!), seconds(30));
-    return openLesson(linkTo(link, { load }));
-  };
-  const { app } = await open(600);
-  expect([app.questions.caption()?.id, app.lessons.linkKeys()]).toEqual([
-    'faster.load',
-    { load: 600 },
-  ]);
-  const other = (await open(7)).app;
-  expect([other.questions.caption()?.id, other.lessons.linkKeys()]).toEqual(['faster.opened', {}]);
-});
 
 it('leaves a run with another fault to the sandbox', async () => {
   const { app } = await openLesson('#q=failover');

@@ -80,7 +80,7 @@ function unpackBody(body: string): Result<Tour> {
 
 const lastUnpacked = createMemo<Result<Tour>>();
 
-/** Reverses `packTour`, once for all that read a page's link. The moments' links are not validated. */
+/** Reverses `packTour`, and caches the last result. The moments' links are not validated. */
 export const unpackTour = (body: string): Result<Tour> =>
   lastUnpacked([body], () => unpackBody(body === TALK_BODY ? PACKED_TALK : body));
 

@@ -62,7 +62,7 @@ function caption(moment: QuestionMoment): QuestionCaption {
   const { run, seeksTo, position } = moment;
   const [plan, nowUs, inputs] = [planOf(run), (seeksTo ?? position).timeUs, [loadInput(run)]];
   const [recordings, results] = [recordingsAt(moment), resultsAt(moment)];
-  // The slider must keep its drag while the chosen load opens.
+  // A seek to the end of a burst keeps the slider on screen, because the user may be dragging it.
   if (seeksTo && nowUs !== plan.crashUs - 1) return PENDING;
   const leg = legsOf(plan, results).find(({ toUs }) => nowUs < toUs);
   if (!leg) return results ? { ...openedText(results), inputs, isAnswered: true } : PENDING;

@@ -152,7 +152,7 @@ export function createCompiledDriver(
     const plan = plans.find(machine, snapshot, event.type);
     if (plan === 'interpret') return reference(machine, snapshot, context, event);
     const branch = selectBranch(plan, context, event);
-    // XState does not count a transition that has neither a target nor an action.
+    // As in XState, a transition with neither a target nor an action leaves the event unhandled.
     if (!branch?.hasTarget && !branch?.rule)
       return { snapshot, context, effects: NO_EFFECTS, accepted: false };
     if (!branch.hasTarget) return applyRule(snapshot, branch.rule, context, event);

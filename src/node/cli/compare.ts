@@ -9,7 +9,7 @@ import { compareWithMysql, PUBLISHED_IO_RESULTS } from '../../scenario/compare/c
 import { findUnfairMatch } from '../../scenario/compare/fair-faults.ts';
 import { runWithStallLink } from '../../scenario/links/stall-link.ts';
 import { ok } from '../../sim/engine/result.ts';
-import { loadScenarioInput } from './input.ts';
+import { defaultEndUs, loadScenarioInput } from './input.ts';
 import { createProgressReporter } from './long-running/progress.ts';
 import type { CommandNamed } from './program.ts';
 
@@ -26,8 +26,8 @@ export function executeCompareCommand(command: CommandNamed<'compare'>) {
   const input = loadScenarioInput(command);
   if (!input.ok) return input;
   const { run, remarks } = input.value;
-  const { id: scenario, lengthUs, config } = run.scenario;
-  const untilUs = command.until ?? lengthUs;
+  const { id: scenario, config } = run.scenario;
+  const untilUs = command.until ?? defaultEndUs(input.value);
   const reportProgress = createProgressReporter(() => untilUs);
   const report = {
     decides: KEY_DIFFERENCE_TEXT,

@@ -6,7 +6,7 @@ import { type NodeEvent, toNodeEvents } from '../../scenario/tools/node-events.t
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
-import { loadScenarioInput } from './input.ts';
+import { defaultEndUs, loadScenarioInput } from './input.ts';
 import type { CommandNamed } from './program.ts';
 import { simulateUntil } from './simulate-until.ts';
 import { whyLinkIsLeftOut } from './user-data/exported-link.ts';
@@ -24,7 +24,7 @@ export function executeExportCommand(command: CommandNamed<'export'>): Result<Ex
   const loaded = loadScenarioInput(command);
   if (!loaded.ok) return loaded;
   const { run } = loaded.value;
-  const { tool, out, from: fromUs = 0, to: toUs = run.scenario.lengthUs } = command;
+  const { tool, out, from: fromUs = 0, to: toUs = defaultEndUs(loaded.value) } = command;
   if (toUs < fromUs) return err('The time range ends before it begins.');
   const leftOut = whyLinkIsLeftOut(run, command);
   const hasLink = leftOut.length === 0;

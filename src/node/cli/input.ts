@@ -12,6 +12,7 @@ import { PRESETS } from '../../scenario/presets.ts';
 import { formatTruncatedList } from '../../scenario/quote.ts';
 import { endComparison, type Run } from '../../scenario/run.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 
 /** A run loaded from a command-line argument, with any warnings from loading it. */
 export interface ScenarioInput extends SavedViewState {
@@ -42,6 +43,10 @@ export function loadScenarioInput({ input: source, seed, encoding }: ScenarioArg
   if (!input.ok || seed === undefined) return input;
   return ok<ScenarioInput>({ ...input.value, run: { ...endComparison(input.value.run), seed } });
 }
+
+/** When a command stops by default. A shared run often goes on past its scenario's length. */
+export const defaultEndUs = ({ run, at }: ScenarioInput): Micros =>
+  Math.max(run.scenario.lengthUs, at?.timeUs ?? 0, run.interventions.at(-1)?.at.timeUs ?? 0);
 
 function loadFromSource(source: string, encoding?: string): Result<ScenarioInput> {
   const opening = findPresetRun(source);

@@ -42,9 +42,10 @@ const SEED_OPTION = [
   "random seed (default: the scenario's)",
   values.parseSeed,
 ] as const;
+const DEFAULT_END = "the latest of the scenario's end, its moment and its last action";
 const UNTIL_OPTION = [
   '--until <time>',
-  "when to stop (default: the scenario's end)",
+  `when to stop (default: ${DEFAULT_END})`,
   values.timeParser('--until'),
 ] as const;
 const OUT_OPTION = [
@@ -156,7 +157,7 @@ export const CLI_COMMANDS = [
       .option('--from <time>', 'start of the range (default: 0ms)', values.timeParser('--from'))
       .option(
         '--to <time>',
-        "end of the range (default: the scenario's end)",
+        `end of the range (default: ${DEFAULT_END})`,
         values.timeParser('--to'),
       )
       .option(...SEED_OPTION)

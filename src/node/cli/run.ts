@@ -12,7 +12,7 @@ import { ok } from '../../sim/engine/result.ts';
 import { StallError } from '../../sim/engine/stall.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
 import { stallToViolation } from '../../verify/stall-violation.ts';
-import { loadScenarioInput } from './input.ts';
+import { defaultEndUs, loadScenarioInput } from './input.ts';
 import { createProgressReporter } from './long-running/progress.ts';
 import type { CommandNamed } from './program.ts';
 import { openTraceFile, type TraceFileWriter } from './trace-file.ts';
@@ -29,7 +29,7 @@ export function executeRunCommand(command: CommandNamed<'run'>) {
   if (!input.ok) return input;
   const { run: inputRun } = input.value;
   const run = command.engine === undefined ? inputRun : withEngine(inputRun, command.engine);
-  const untilUs = command.until ?? run.scenario.lengthUs;
+  const untilUs = command.until ?? defaultEndUs(input.value);
   const trace = command.trace === undefined ? ok(null) : openTraceFile(command.trace, run);
   if (!trace.ok) return trace;
   const result = simulateRun(run, untilUs, trace.value, command.engineOnly);

@@ -6,9 +6,9 @@ import {
 } from '../../scenario/sequence/sequence.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { ok } from '../../sim/engine/result.ts';
-import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros, millis, START_POSITION } from '../../sim/engine/time.ts';
 import { formatNumber } from '../../text/format.ts';
-import { loadScenarioInput } from './input.ts';
+import { defaultEndUs, loadScenarioInput } from './input.ts';
 import { throwUsageError } from './option-values.ts';
 import type { CommandNamed } from './program.ts';
 import { simulateUntil } from './simulate-until.ts';
@@ -32,7 +32,7 @@ export function executeSequenceCommand(command: CommandNamed<'sequence'>) {
   const loaded = loadScenarioInput(command);
   if (!loaded.ok) return loaded;
   const { run, remarks } = loaded.value;
-  const { events, at } = collectDiagramEvents(run, subject);
+  const { events, at } = collectDiagramEvents(run, subject, defaultEndUs(loaded.value));
   const link = encodeLink({ run, at, play: false, title: '', ui: {} });
   const leftOut = whyLinkIsLeftOut(run, command);
   const diagram = buildSequenceDiagram(events, run, leftOut.length > 0 ? null : link, subject);
@@ -40,7 +40,7 @@ export function executeSequenceCommand(command: CommandNamed<'sequence'>) {
 }
 
 /** Also returns the position at which the diagram's link opens. */
-function collectDiagramEvents(run: Run, subject: SequenceDiagramScope) {
+function collectDiagramEvents(run: Run, subject: SequenceDiagramScope, endUs: Micros) {
   const events: AuroraEvent[] = [];
   const keep = (event: AuroraEvent): void => {
     if (events.push(event) <= MAX_EVENTS) return;
@@ -54,7 +54,7 @@ function collectDiagramEvents(run: Run, subject: SequenceDiagramScope) {
     return { events, at: endOfInstant(subject.fromUs) };
   }
   let at = START_POSITION;
-  let untilUs = run.scenario.lengthUs;
+  let untilUs = endUs;
   for (const event of simulateUntil(run, () => untilUs)) {
     keep(event);
     if (!returnsCommitOf(event, subject.txn)) continue;

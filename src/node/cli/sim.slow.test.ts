@@ -10,7 +10,7 @@ import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { SequenceDiagramScope } from '../../scenario/sequence/sequence.ts';
 import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
-import { millis, seconds } from '../../sim/engine/time.ts';
+import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
 import { FAULT_PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
 import { INVARIANTS } from '../../verify/invariants/catalog.ts';
 import { LIVENESS_PROPERTIES } from '../../verify/invariants/liveness.ts';
@@ -234,6 +234,24 @@ describe('the run command', () => {
     for (const input of [link, `https://example.org/${link}`, path]) {
       expect(withoutTimings(runReport(input, '--until', '20ms'))).toEqual(expected);
     }
+  });
+
+  it.each([
+    ['its moment', 5_000, 5_000],
+    ['its last action', 100, 3_000],
+  ])('follows a link past its scenario’s end, to %s', (_, atMs, untilMs) => {
+    const kill = { at: endOfInstant(millis(3_000)), act: { op: 'crash', target: 'W' } } as const;
+    const run = { ...createHomeRun(), interventions: [kill] };
+    const at = endOfInstant(millis(atMs));
+    const input = encodeLink({ run, at, play: false, title: '', ui: {} });
+    const untilUs = millis(untilMs);
+    expect(withoutTimings(runReport(input))).toEqual(
+      withoutTimings(runReport(input, '--until', `${untilMs}ms`)),
+    );
+    expect(executeCompareCommand({ name: 'compare', input })).toMatchObject({
+      value: { report: { untilUs } },
+    });
+    expect(runReport(input, '--until', '20ms')).toMatchObject({ untilUs: millis(20) });
   });
 
   it('writes a trace with one line per event', () => {

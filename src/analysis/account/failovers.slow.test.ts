@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { addInstanceAct } from '../../scenario/acts/click-action.ts';
+import { crashDuringBurst } from '../../scenario/compare/burst.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
@@ -38,6 +39,13 @@ it('gives one length for a stop that begins after a requested failover has ended
     /^Nothing to replay\. Writes resumed after a stop of 103 ms\. Reads moved to W, once it had restarted as a replica\.$/,
   );
   expect(read(run, 2_000).lines[1]).toMatch(/Reads stayed at R1\.$/);
+});
+
+it.each([1, 2, 3, 4, 5, 6])('counts one stop while clients reconnect in turn (seed %i)', (seed) => {
+  const interventions = crashDuringBurst(endOfInstant(millis(10)), 1_000, 'W', millis(496));
+  const { stops, summary } = read({ ...presetWith('one-row', []), seed, interventions }, 21_000);
+  expect(stops).toHaveLength(1);
+  expect(summary).toMatch(/^Writes stopped for 1\d s, then resumed/);
 });
 
 it('does not say that reads continued once the only replica restarts, even before a read fails', () => {

@@ -126,7 +126,8 @@ function logWriteReply(
   const { event, log, commit, world } = context;
   const sinceUs = writeSinceUs ?? event.timeUs;
   const firstUs = beganUs ?? sinceUs;
-  if (commit) log.addCommit(begunBy(commit, firstUs), sinceUs);
+  // A retry counts from its last attempt, so it overtakes the clients that have yet to reconnect.
+  if (commit) log.addCommit(begunBy(commit, firstUs), Math.max(sinceUs, commit.sentUs));
   if (failsWrite(client, reply)) {
     if (mayHaveCommitted(client, reply))
       log.addUnanswered(event, firstUs, findAbandonedWrite(context, reply.session), world);

@@ -218,7 +218,7 @@ function onwardAction(services: Services, both: BothClusters): ViewAction | null
 }
 
 export function otherActions(services: Services, both: BothClusters): readonly ViewAction[] {
-  const offersCrash = !both.isAtResult && !both.race && !nextStep(services, both);
+  const offersCrash = !both.isAtResult && !nextStep(services, both);
   return [
     ...outageActions(services, both),
     previousAction(services, both),

@@ -44,6 +44,15 @@ it('an idle MySQL ties, and the burst then takes the kill’s place', async () =
   ]);
 });
 
+it('offers the burst again at the end of a race', async () => {
+  const view = await openTwoClusters();
+  await view.press();
+  expect(view.link(/^Crash during a burst/)).toBeUndefined();
+  await stepToEnd(view);
+  await view.link(/^Crash during a burst/)!.run();
+  expect((await stepToEnd(view)).at(-1)).toBe('result-replay');
+});
+
 it('stops at each phase after a burst, forward and back, while the pile drains', async () => {
   const view = await openTwoClusters();
   await view.link(/^Crash during a burst/)!.run();

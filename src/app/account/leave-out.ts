@@ -2,6 +2,7 @@
 import type { RunAction } from '../../analysis/account/actions/action.ts';
 import { allActsOf, differsOnlyInLeftOut, withAllActions } from '../../scenario/acts/left-out.ts';
 import type { Run } from '../../scenario/run.ts';
+import { isWordUpdate } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -41,7 +42,7 @@ export async function includeAgain(handle: PlayerHandle): Promise<boolean> {
 function indexesOf({ interventions }: RunAction, run: Run): readonly number[] {
   return allActsOf(run).flatMap((each, index, all) => {
     const next = all[index + 1];
-    const owner = each.act.op === 'reserve-row' && next?.act.op === 'sql' ? next : each;
+    const owner = next && isWordUpdate(each.act, next.act) ? next : each;
     return interventions.some(({ at, act }) => at === owner.at && act === owner.act) ? index : [];
   });
 }

@@ -103,6 +103,7 @@ export class RequestFollower<Request extends WithSteps> {
     this.#moment = {
       request,
       view,
+      placement: this.#player.run().scenario.config,
       group: blocking ?? group,
       diagnosis,
       act,

@@ -1,8 +1,9 @@
+import { withoutIdleSpares } from '../../../analysis/healing/idle-spares.ts';
 import { describeHosts, machineResult, zoneResult } from '../../../analysis/wording/act-result.ts';
 import { droppedMessageName } from '../../../analysis/wording/faults.ts';
 import type { ActOf, CommandOp, SlowdownOp } from '../../../scenario/acts/act-families.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
-import type { ClusterView, HostView } from '../../../sim/aurora/view/view.ts';
+import { AZS } from '../../../sim/aurora/volume/topology.ts';
 import type { NodeOrInstanceView } from '../../../status/components/nodes.ts';
 import {
   claimStates,
@@ -55,16 +56,17 @@ export function stepActKind(act: Act): 'fault' | 'repair' | null {
 export const isInstanceAct = ({ view }: StepMoment<unknown>, act: Act): boolean =>
   act.op === 'add-instance' || ('target' in act && !!findInstanceView(view, act.target));
 
-/** The picture does not show the spare nodes of a zone that has failed. */
-const isHiddenSpare = (view: ClusterView, { segments, az }: HostView): boolean =>
-  segments.length === 0 && !hostsInZone(view, az).some(isNodeReachable);
-
-/** Several kills in one instant are one step, so the result lists the nodes that have failed alike. */
-function nodeResult(view: ClusterView, node: NodeOrInstanceView, act: Act): Clause {
+/** Several kills in one instant are one step, so the result lists the drawn nodes that have failed alike. */
+function nodeResult(
+  { view, placement }: StepMoment<unknown>,
+  node: NodeOrInstanceView,
+  act: Act,
+): Clause {
+  const drawn = AZS.flatMap((az) => withoutIdleSpares(view, placement, hostsInZone(view, az)));
   const alike = view.hosts.filter(
     (host) =>
       nodeStatus(host).name === nodeStatus(node).name &&
-      (host.id === node.id || !isHiddenSpare(view, host)),
+      (host.id === node.id || drawn.includes(host)),
   );
   return 'role' in node || isNodeReachable(node) || alike.length === 1
     ? { text: capitalize(machineResult(view, node, act)), claim: claimStates([node]) }
@@ -72,7 +74,8 @@ function nodeResult(view: ClusterView, node: NodeOrInstanceView, act: Act): Clau
 }
 
 /** Returns the result of an act as a clause, such as "A1 and B1 are down". */
-function actResult({ view }: StepMoment<unknown>, act: Act): Clause {
+function actResult(moment: StepMoment<unknown>, act: Act): Clause {
+  const { view } = moment;
   if (isDropAct(act))
     return { text: `${capitalize(droppedMessageName(act))} is lost`, claim: claimDrop(act) };
   if (act.op === 'add-instance')
@@ -83,7 +86,7 @@ function actResult({ view }: StepMoment<unknown>, act: Act): Clause {
     return { text: zoneResult(view, act), claim };
   }
   const node = findNodeOrInstance(view, 'target' in act ? act.target : null);
-  return node ? nodeResult(view, node, act) : { text: 'The cluster has changed', claim: {} };
+  return node ? nodeResult(moment, node, act) : { text: 'The cluster has changed', claim: {} };
 }
 
 const describeActResult = (moment: StepMoment<unknown>, act: Act): string =>

@@ -18,6 +18,7 @@ import type {
   SegmentView,
 } from '../../../sim/aurora/view/view.ts';
 import { getClient, type World } from '../../../sim/aurora/view/view-actors.ts';
+import type { SegmentPlacement } from '../../../sim/aurora/volume/placement.ts';
 import { clientOfSession } from '../../../sim/database/statements/connections.ts';
 import type { Diagnosis } from '../../../status/cluster/condition.ts';
 import { isNodeReachable, isNodeRestarting } from '../../../status/components/nodes.ts';
@@ -25,6 +26,7 @@ import { isNodeReachable, isNodeRestarting } from '../../../status/components/no
 export interface StepMoment<Request> {
   readonly request: Request;
   readonly view: ClusterView;
+  readonly placement: SegmentPlacement;
   /** The protection group that the request is waiting for, or that it used last. */
   readonly group: GroupView;
   readonly diagnosis: Diagnosis;

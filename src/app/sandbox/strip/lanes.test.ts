@@ -8,7 +8,7 @@ import type { Run } from '../../../scenario/run.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
 import { timeAxis } from './axis.ts';
 import { layOutDots } from './commit-dots.ts';
-import { layOutRow, listLanes } from './lanes.ts';
+import { layOutRow, listLanes, noteOf } from './lanes.ts';
 import { layOutFailures, layOutLane, type StripSpace } from './layout.ts';
 import { describeTime } from './strip-text.ts';
 
@@ -70,6 +70,15 @@ it('shows no reads beside MySQL, whose own reads it lacks', () => {
   };
   expect(listLanes([failover], mysql).map(({ name }) => name)).toEqual(['Aurora', 'MySQL']);
   expect(describeTime(failover, seconds(3), mysql).join()).not.toContain('reads');
+});
+
+it('leaves out the totals of two stops where the handle would cover them', () => {
+  const lanes = listLanes([failover, failover], null).map((lane) => ({
+    ...lane,
+    stretches: lane.stretches.map((each) => ({ ...each, caveat: '' })),
+  }));
+  expect(noteOf(space, lanes)).toMatch(/so far/);
+  expect(noteOf(space, lanes, 100)).toBe('');
 });
 
 it('gives a repair a row of its own, with room for the names of its phases', () => {

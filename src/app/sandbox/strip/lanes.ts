@@ -187,8 +187,8 @@ export function noteOf(space: StripSpace, lanes: readonly Lane[], roomPx = space
   const notes = [after('not to scale'), ...[...totals, ...(isFootnote ? [''] : [])].map(facts)]
     .map((each) => each.trim())
     .filter(Boolean);
-  const last = caveats && !isFootnote ? '' : notes.at(-1);
-  return notes.find((each) => space.measure(each) <= roomPx) ?? last ?? '';
+  const required = isFootnote ? notes.at(-1) : undefined;
+  return notes.find((each) => space.measure(each) <= roomPx) ?? required ?? '';
 }
 
 /** Returns a lane's boxes, each after those that it covers. */

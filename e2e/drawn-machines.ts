@@ -70,7 +70,8 @@ export async function readKillPoints(page: Page, isTouch: boolean) {
   const icons = await page.evaluate(readIcons, isTouch);
   const exceptions = [
     ...(await page.evaluate(readInsideButtons)),
-    ...icons.map((at) => insetRect({ ...at, w: 0, h: 0 }, -21, -25)),
+    // An icon in a node's corner has most of its 44 px button below it.
+    ...icons.map((at) => insetRect({ ...at, w: 0, h: isTouch ? 11 : 0 }, -21, -25)),
     ...drawn.filter(({ role }) => role === 'flight').map((box) => insetRect(box, -4)),
     // A small record's button is up to 24 pixels wide.
     ...drawn

@@ -250,7 +250,8 @@ function placeStacked(box: Rect, recordH: number, shape: ClusterShape, columns: 
       namePx: 15,
       power: { x: x + 16, y: y + Math.min(29, h - 8) },
       note: rect(columns.left, y + 1, right(box) - columns.left - NARROW_MAGNIFIER_PX + 2, 14),
-      magnifier: { x: right(box) - NARROW_MAGNIFIER_PX / 2, y: y + Math.min(h / 2, 20) },
+      // The log runs to the row's end, so the icon is level with the note.
+      magnifier: { x: right(box) - NARROW_MAGNIFIER_PX / 2, y: y + 9 },
       logY: Math.round(Math.max(pages.logY, bottom(pages.valuePage) - recordH / 2)),
     };
   const logY = Math.round(bottom(box) - h * 0.28);

@@ -95,10 +95,16 @@ function lsnsBeforeWrite(context: Context): readonly Lsn[] {
   return first === undefined ? [] : lsnsUpTo(context, first - 1);
 }
 
-/** A dead node's log stands still, and must not seem to be the only one with the user's record. */
-function keptLsns({ options, group, request: { change } }: Context): readonly Lsn[] {
-  const isInLogs = change && group.segments.every(({ floor }) => floor < change.lsn);
-  return options.keeps && isInLogs && group.healthy < group.copies ? [change.lsn] : [];
+/**
+ * The user's record stays in view beside an old page, because nothing else shows that storage has it.
+ * It also stays beside a dead node, whose log stands still and would seem to be the only one with it.
+ */
+function keptLsns(context: Context): readonly Lsn[] {
+  const { options, group, request } = context;
+  const lsn = options.keeps && request.change?.lsn;
+  if (!lsn || group.segments.some(({ floor }) => floor >= lsn)) return [];
+  const hasDeadNode = group.healthy < group.copies;
+  return hasDeadNode || (isHistory(context) && absorbedLsn(context) < lsn) ? [lsn] : [];
 }
 
 type KnownRecord = Omit<Column, 'isAnnulled' | 'followsJump' | 'followsRecovery'> & {

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { nextTask } from '../../../app/clock/next-task.ts';
 import { isTimeRunning } from '../../../app/director/traveler.ts';
+import { sceneItems } from '../../../graphics/scene/texts.testkit.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const MAX_STEPS = 12;
@@ -47,6 +48,13 @@ it.each(RACE_STOPS)('a kill of the primary at stop %i of a race ends on a result
   expect(view.link(/^Learn why/)).toBeDefined();
   expectWayBack(view, stops);
   expect(await stepToEnd(view)).toEqual(stops);
+});
+
+it.each([1, 2, 3])('draws the word that Aurora has kept after a kill at stop %i', async (stop) => {
+  const view = await killInRace('mysqlA', stop + 1);
+  expect((await stepToEnd(view)).at(-1)?.headline).toMatch(/^Aurora has “hello”/);
+  const onNode = sceneItems(view.draw().scene).filter(({ id }) => /^(aurora:)?C2\./.test(id));
+  expect(onNode.flatMap((each) => ('text' in each ? each.text : [])).join()).toContain('hello');
 });
 
 it.each(

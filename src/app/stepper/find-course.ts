@@ -1,6 +1,6 @@
 /** Runs a copy of the simulation to a request's end, with the run's later acts, to find all of its steps. */
 import { positionOf, type WithSteps } from '../../analysis/events/step.ts';
-import { isFailureStep } from '../../lessons/captions/stepper/step-list.ts';
+import { isFailureStep, stepLabel } from '../../lessons/captions/stepper/step-list.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -109,7 +109,7 @@ export class CourseSearch<Request extends WithSteps> {
     // The last step of an instant includes that instant's acts, so that a drag cannot miss them.
     const steps = this.#request.steps.map(({ at, kind }, k, all) => ({
       at: all[k + 1]?.at.timeUs === at.timeUs ? at : afterActs(at),
-      label: labels[kind] ?? kind,
+      label: stepLabel(labels[kind] ?? kind, labels[all[k + 1]?.kind ?? '']),
       isFailure: isFailureStep(kind),
     }));
     // A write's first step is the change of its row, which may have to wait for a page.

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
+import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
 import { driveSandbox, reopen, type SandboxDriver } from '../stepping.testkit.ts';
 import { TrackFeed } from '../track/track-feed.ts';
 
@@ -71,6 +72,15 @@ describe('the track of a write', () => {
     screen.drag(0.6);
     await screen.director.move(-1);
     expect(screen.seen().id).toBe('step.stored');
+  });
+
+  it('names a retry’s arrival and its later change differently', async () => {
+    const screen = openHome();
+    await screen.click('W');
+    screen.player.seek(endOfInstant(seconds(18)));
+    await screen.player.settled();
+    await startWrite(screen);
+    expect(screen.labels().join()).toContain('Query,In memory,Redo sent');
   });
 
   it('keeps the answer to a kill until the next step', async () => {

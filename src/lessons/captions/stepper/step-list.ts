@@ -90,6 +90,10 @@ export function writeLabels(write: WriteLifecycle): typeof WRITE_LABELS {
   return labels;
 }
 
+/** A write that waits for its row's page has the step `asked` twice, and is in memory only at the second. */
+export const stepLabel = (label: string, nextLabel: string | undefined): string =>
+  label === WRITE_LABELS.asked && nextLabel === label ? READ_LABELS.query : label;
+
 export const readLabels = ({ page }: FollowedSelect): typeof READ_LABELS =>
   page?.shown.recordCount === 0 ? { ...READ_LABELS, built: 'Up to date' } : READ_LABELS;
 

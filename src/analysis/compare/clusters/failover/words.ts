@@ -69,7 +69,7 @@ export function crashBurstCaption({ mysql }: Facts, burst: CrashBurst): BothCapt
 function describeCommits({ commits, wasLogFull }: FailoverFacts): BothClause | null {
   if (!commits) return null;
   const { aurora, mysql } = commits;
-  const counts = `Before the crash, Aurora committed ${formatCount(aurora, 'write')}, and MySQL ${formatNumber(mysql)}`;
+  const counts = `During the burst, Aurora committed ${formatCount(aurora, 'write')}, and MySQL ${formatNumber(mysql)}`;
   return wasLogFull && mysql < MIN_EVEN_SHARE * aurora
     ? clause(`${counts}, as its writes waited for log space.`, { commits, wasLogFull })
     : clause(`${counts}.`, { commits });

@@ -13,14 +13,14 @@ const SETS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     checks: `concurrently -p none --timings --group npm:lint "${BUILD} && size-limit && node scripts/test/check-css.ts" "node scripts/setup/browser.mjs --optional"`,
     unit: 'vitest run --project "!slow*"',
     e2e: 'node scripts/setup/browser.mjs --optional playwright test --project=Chromium --grep-invert=slow.spec',
-    fuzz: `${FUZZ} 1..240`,
+    fuzz: `${FUZZ} 1..60`,
   },
   slow: {
     build: BUILD,
     browsers: 'node scripts/setup/browser.mjs && node scripts/setup/other-browsers.mjs',
     unit: 'vitest run --project "slow*"',
     e2e: 'playwright test slow.spec',
-    fuzz: `${FUZZ} 241..2400`,
+    fuzz: `${FUZZ} 61..2400`,
   },
 };
 
